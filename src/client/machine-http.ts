@@ -37,12 +37,13 @@ interface Target {
 export interface MachineHttp {
   /**
    * Sends an HTTP request from the machine itself. Each character of a body is one byte. If there
-   * is no response, the status is 0 and `error` has the reason.
+   * is no response, the status is 0 and `error` has the reason. The payload may also carry the
+   * lab's `trace`, whose type this layer can't import.
    */
   send(
     from: 'node',
     target: Target,
-    payload: { readonly http: MachineHttpRequest; readonly trace?: object | undefined },
+    payload: { readonly http: MachineHttpRequest },
     timeout: Micros,
   ): Future<MachineHttpResponse>
   readonly mirror: {

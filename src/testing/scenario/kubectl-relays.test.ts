@@ -1,6 +1,4 @@
 import { beforeAll, describe, expect, it, vi } from 'vitest'
-import { LoopbackNetwork } from '../../cluster/loopback-network'
-import { respondingPod } from '../../lab/traffic/hop-text'
 import { seconds } from '../../sim/time'
 import { workstationAt } from '../workstation/workstation'
 import { scenario } from './scenario'
@@ -38,17 +36,13 @@ describe.each([false, true])('kubectl port-forward and proxy, exam: %s', (exam) 
     [controller, 'default/web', 1],
     [`${api}/pods`, undefined, 0],
   ])("traces %s to its pod, and counts only an ingress controller's leg", (url, pod, legCount) => {
-    const onLeg = vi.fn()
-    const trace = lab.cluster.requestObserver.startTrace('internet', { onLeg })
-    const { http } = LoopbackNetwork.prototype
-    const spy = vi.spyOn(LoopbackNetwork.prototype, 'http')
-    spy.mockImplementation(function (this: LoopbackNetwork, ...[host, port, request, timeout]) {
-      return http.call(this, host, port, { ...request, trace }, timeout)
-    })
-    curl(url)
-    spy.mockRestore()
-    expect(respondingPod(trace)).toBe(pod)
-    expect(onLeg).toHaveBeenCalledTimes(legCount)
+    const count = vi.spyOn(lab.cluster.requestObserver.counts, 'add')
+    lab.perform({ type: 'openPage', url: `http://${url}` })
+    lab.until('the page has loaded', () => !lab.cluster.laptop.browser.isLoading)
+    const { status, responder } = lab.state.browser?.loads.at(-1) ?? {}
+    expect([status, responder?.pod]).toEqual([200, pod])
+    expect(count).toHaveBeenCalledTimes(legCount)
+    count.mockRestore()
   })
 
   it.each([
