@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import { isReady } from '../../api/machinery/conditions'
-import { DEPLOYMENTS } from '../../api/resources'
+import { DEPLOYMENTS, SERVICES } from '../../api/resources'
 import { type Micros, seconds } from '../../sim/time'
 import { availablePods, imageOf, isRolledOut } from '../scenario/queries'
 import type { ExampleChecks } from './example-checks'
@@ -117,7 +117,9 @@ export const rollouts: ExampleChecks = {
   canary(learner) {
     learner.waitForEndpoints('mine', 5)
     const requests = 200
-    const responsesByPod = learner.scenario.responsesByPod('http://mine.default/', requests)
+    const port = learner.scenario.get(SERVICES, 'default/mine')?.spec.ports?.[0]?.nodePort
+    const url = `http://any-worker:${port}/`
+    const responsesByPod = learner.scenario.responsesByPod(url, requests, 'internet')
     const canary = [...responsesByPod].find(([pod]) => pod.includes('canary'))?.[1] ?? 0
     expect(canary / requests).toBeGreaterThan(0.12)
     expect(canary / requests).toBeLessThan(0.28)

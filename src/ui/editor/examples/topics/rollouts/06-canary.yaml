@@ -1,6 +1,7 @@
 # Canary deployment
 #
 # Compare the requests that the pods get. About one in five goes to the canary.
+# Choose “Open in browser” on the Service, and “Keep reloading” shows which pod answers.
 #
 # Visitors per second: 10
 
@@ -57,6 +58,7 @@ kind: Service
 metadata:
   name: mine
 spec:
+  type: NodePort
   selector:
     app: mine
   ports:
