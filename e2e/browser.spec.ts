@@ -88,7 +88,7 @@ test('a port-forward stays with its pod, and an Ingress reports its errors', asy
     `test $(kubectl logs ${pod} | grep -c Mozilla) -gt 20 && kubectl delete pod ${pod}`,
   )
   await playground.advance('5s')
-  await expect(panel).toContainText('it ends with its pod')
+  await expect(panel).toContainText('ends with its pod')
   await expect(page.getByTestId('terminal-screen')).toContainText('lost connection to pod')
 
   await playground.run('kubectl create ingress shop --class=nginx --rule=shop.test/=web:80')

@@ -24,7 +24,7 @@ export function causeOf(lab: LabHost, { url, result, hops }: Exchange): string |
   }
   const reachedService = hops.some(({ type }) => type === 'service')
   if (result === 'ERR_CONNECTION_REFUSED' && isLoopbackHost(url.host) && !reachedService)
-    return `Nothing listens on port ${url.port} of this computer. A port-forward must keep running, and it ends with its pod.`
+    return `Nothing listens on port ${url.port} of this computer. Keep kubectl port-forward or kubectl proxy running. A port-forward ends with its pod.`
   const response = { status, body: '', latencyMicros: 0, hops, mend: suggestFix(hops, status) }
   const diagnosed = lab.trafficDeps.diagnose(response, url.text)
   const broken = brokenHopOf(diagnosed.hops ?? [])

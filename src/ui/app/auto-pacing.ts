@@ -59,8 +59,10 @@ function optionsOf(session: Session, sources: ReturnType<typeof sourcesOf>): Aut
   // On a phone, the editor uncovers the stage only when its Apply has succeeded.
   const defersBeats = isCovered && applying.get().length > 0
   const hasStage = !document.hidden && (!isCovered || defersBeats) && !view.getState().tablesOpen
+  // A held clock would also hold the page that the user is watching.
+  const isReloading = sources.lab.get()?.browser?.keepsReloading === true
   return {
-    holdsBeats: hasStage && !hasClient && !open.includes('follow'),
+    holdsBeats: hasStage && !hasClient && !isReloading && !open.includes('follow'),
     defersBeats,
     skipsWaits: isBusy ? 'onRequest' : 'always',
     ...(openLesson &&

@@ -10,7 +10,7 @@ import type { Session } from '../session/owners/session'
 import type { Source } from '../session/sources/derive'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { storyStore } from '../session/teaching/story-state'
-import { isBrowserOpenOf } from '../session/view/browser-state'
+import { browserSizeStore, isBrowserOpenOf } from '../session/view/browser-state'
 import { chartStore, showChart } from '../session/view/chart-state'
 import { directionStore, openCloseUp } from '../session/view/direction-state'
 import { presenterStore } from '../session/view/presenter-mode'
@@ -27,12 +27,14 @@ function layersOf(session: Session): readonly Layer[] {
   const [presenter, view, story] = [presenterStore(page), viewStore(page), storyStore(page)]
   const [direction, ui, list] = [directionStore(page), uiStore(page.run), messageListStore(page)]
   const [shell, test] = [shellStore(session), connectionTestStore(session)]
+  const size = browserSizeStore(page)
   // A lesson opens the terminal for its step, so only its button closes it.
   const hasTerminal = () => shell.getState().isOpen && !lessonTabStore(page).getState().isOpen
   return [
     [presenter, () => presenter.getState().on, presenter.getState().toggle],
     [shell, hasTerminal, shell.getState().hide],
     [isBrowserOpenOf(session), isBrowserOpenOf(session).get, () => closeBrowser(session)],
+    [size, () => size.getState().isEnlarged, () => size.setState({ isEnlarged: false })],
     [chartStore(page), () => chartStore(page).getState().isOpen, () => showChart(page, false)],
     [view, () => view.getState().feedOpen, () => view.setState({ feedOpen: false })],
     [story, () => story.getState().request, story.getState().close],

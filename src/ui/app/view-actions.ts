@@ -1,4 +1,6 @@
 import { inGroup, type PageAction } from '../commands/action'
+import { browserAction } from '../commands/browser/browser-action'
+import { nextVisit, shownStream } from '../commands/visitors'
 import type { Page } from '../session/owners/page'
 import { type Arrangement, arrangements } from '../session/view/arrangement-state'
 import { showChart } from '../session/view/chart-state'
@@ -83,6 +85,16 @@ function panelActions(page: Page): readonly ViewAction[] {
       binding: 'Backquote',
       needs: 'terminal',
       run: () => toggleTerminal(page),
+    },
+    {
+      id: 'browser',
+      label: 'Open the browser',
+      keywords: 'web page url address',
+      needs: 'traffic',
+      run: () => {
+        const shown = session.lab.get()?.browser ?? shownStream(session) ?? nextVisit(session)
+        browserAction(session, shown?.url ?? 'localhost:8080').run()
+      },
     },
     {
       id: 'events',

@@ -241,7 +241,7 @@ function Drawers({ open, width }: DrawersProps) {
   const isBesideStage = width !== undefined
   return (
     <div
-      className={`workspace-terminal relative flex shrink-0 border-line ${isBesideStage ? 'flex-col-reverse border-r' : 'border-t'}`}
+      className={`workspace-terminal relative flex shrink-0 border-line ${isBesideStage ? 'flex-col border-r' : 'flex-row-reverse border-t'}`}
       style={{ width }}
       data-beside-stage={isBesideStage}
       hidden={!isTerminalShown && !isBrowserShown}
@@ -251,6 +251,10 @@ function Drawers({ open, width }: DrawersProps) {
           <HeightSeparator />
         </Suspense>
       )}
+      {/* It comes first, because only Shift+Tab leaves a shell. */}
+      <Lazy what="The browser" fallback={null}>
+        {hasBrowser && <BrowserPanel isShown={isBrowserShown} />}
+      </Lazy>
       {hasShell && (
         <div className="min-h-0 min-w-0 flex-1" hidden={!isTerminalShown}>
           {isTerminalShown && <TypeAhead />}
@@ -259,9 +263,6 @@ function Drawers({ open, width }: DrawersProps) {
           </Lazy>
         </div>
       )}
-      <Lazy what="The browser" fallback={null}>
-        {hasBrowser && <BrowserPanel isShown={isBrowserShown} />}
-      </Lazy>
     </div>
   )
 }

@@ -11,6 +11,8 @@ import { countMarks, hasFailed, loadMarks } from './load-marks'
 
 /** A shorter load shows no “Loading…”, which would flicker once a second. */
 const SLOW_LOAD_MS = 400
+const SHOWN_MARKS_MIN = 7
+const MARK_WIDTH = 17
 
 interface Props {
   readonly browser: BrowserState
@@ -88,7 +90,7 @@ function FromPod({ pod: key, node, workload }: Responder) {
         {name.startsWith(workload) ? workload + shortName : name}
       </button>
       {node && ` on ${node}`}
-      <Spotlight subjects={[subject]} width={3} />
+      <Spotlight subjects={[subject]} width={3} line="dashed" />
     </>
   )
 }
@@ -97,19 +99,26 @@ function FromPod({ pod: key, node, workload }: Responder) {
 function LoadStrip({ loads }: { readonly loads: readonly PageLoad[] }) {
   const marks = loadMarks(loads)
   const summary = countMarks(marks).map(({ count, label }) => `${count} × ${label}`)
+  const hasRevisions = marks.some(({ text }) => /\d/.test(text))
   return (
-    <div
-      role="img"
-      aria-label={`The last ${marks.length} loads: ${summary.join('; ')}`}
-      className="flex h-[18px] min-w-28 flex-1 flex-row-reverse flex-wrap gap-0.5 overflow-hidden"
-      data-testid="browser-strip"
-    >
-      {marks.toReversed().map(({ id, text, tone, label }) => (
-        <span key={id} className="load-mark" data-tone={tone} title={label}>
-          {text}
-        </span>
-      ))}
-    </div>
+    <>
+      <span aria-hidden className="-mr-2 ml-auto text-xs text-muted @max-[420px]:hidden">
+        {hasRevisions && 'Revision'}
+      </span>
+      <div
+        role="img"
+        aria-label={`The last ${marks.length} loads: ${summary.join('; ')}`}
+        className="flex h-[18px] shrink-[99] @max-[420px]:ml-auto flex-row-reverse flex-wrap gap-0.5 overflow-hidden"
+        style={{ minWidth: Math.min(marks.length, SHOWN_MARKS_MIN) * MARK_WIDTH }}
+        data-testid="browser-strip"
+      >
+        {marks.toReversed().map(({ id, text, tone, label }) => (
+          <span key={id} className="load-mark" data-tone={tone} title={label}>
+            {text}
+          </span>
+        ))}
+      </div>
+    </>
   )
 }
 

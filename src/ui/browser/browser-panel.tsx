@@ -1,7 +1,7 @@
 import './browser.css'
-import { useCallback, useEffect, useRef } from 'react'
+import { useCallback, useEffect, useLayoutEffect, useRef } from 'react'
 import type { Navigation } from '../../lab/traffic/web-page'
-import { closeBrowser, openPage } from '../commands/browser/browser-commands'
+import { openPage } from '../commands/browser/browser-commands'
 import { useSession } from '../session/owners/contexts'
 import { useLab } from '../session/sources/hooks'
 import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
@@ -19,7 +19,7 @@ export default function BrowserPanel({ isShown }: { readonly isShown: boolean })
   const browser = useLab((state) => state?.browser, [])
   const page = useLab((state) => state?.webPage, [])
   const isExplained = !spoilersStore.use(hidesExplanations)
-  const { panel, close } = usePanelFocus(browser?.openCount, isShown)
+  const panel = usePanelFocus(browser?.openCount, isShown)
   const navigate = useCallback((to: Navigation) => openPage(session, to), [session])
   if (!browser) return null
   const load = browser.loads.at(-1)
@@ -35,7 +35,7 @@ export default function BrowserPanel({ isShown }: { readonly isShown: boolean })
       data-status={typeof status === 'string' ? 'error' : status}
       data-pod={isExplained ? load?.responder?.pod.split('/')[1] : undefined}
     >
-      <BrowserToolbar browser={browser} onClose={close} />
+      <BrowserToolbar browser={browser} />
       <div className="flex min-h-0 flex-1 flex-col border-y border-line bg-stage">
         {load?.needsLogin && <LoginForm url={browser.url} onNavigate={navigate} />}
         {load && typeof status === 'string' && <ErrorPage error={status} load={load} />}
@@ -61,9 +61,15 @@ function usePanelFocus(openCount: number | undefined, isShown: boolean) {
     returnTo.current = opener
     panel.current?.focus()
   }, [session, openCount, isShown])
-  const close = () => {
-    closeBrowser(session)
-    if (returnTo.current instanceof HTMLElement) returnTo.current.focus()
-  }
-  return { panel, close }
+  useLayoutEffect(
+    () => () => {
+      if (!panel.current?.contains(document.activeElement)) return
+      const opener = returnTo.current
+      const isUsable = opener?.isConnected && opener !== document.body
+      const target = isUsable ? opener : document.querySelector('.stage-panel button')
+      if (target instanceof HTMLElement) target.focus()
+    },
+    [],
+  )
+  return panel
 }

@@ -3,7 +3,7 @@ import { type KeyboardEvent, useEffect, useState } from 'react'
 import type { BrowserState } from '../../lab/traffic/browser'
 import { CloseButton } from '../base/controls/close-button'
 import { IconButton } from '../base/controls/icon-button'
-import { openPage, pressBrowser } from '../commands/browser/browser-commands'
+import { closeBrowser, openPage, pressBrowser } from '../commands/browser/browser-commands'
 import { useSession } from '../session/owners/contexts'
 import { browserSizeStore } from '../session/view/browser-state'
 import { notify } from '../session/view/ui-state'
@@ -11,12 +11,7 @@ import { notify } from '../session/view/ui-state'
 const CONNECTION_HINT =
   'Each load here opens a new connection. A real browser often keeps one, and then stays with its pod.'
 
-interface Props {
-  readonly browser: BrowserState
-  onClose(): void
-}
-
-export function BrowserToolbar({ browser, onClose }: Props) {
+export function BrowserToolbar({ browser }: { readonly browser: BrowserState }) {
   const session = useSession()
   const { isEnlarged } = browserSizeStore.use()
   const toggleReloading = () => {
@@ -57,7 +52,7 @@ export function BrowserToolbar({ browser, onClose }: Props) {
         className="btn-quiet"
         onClick={() => browserSizeStore(session.page).setState({ isEnlarged: !isEnlarged })}
       />
-      <CloseButton label="Close browser" onClick={onClose} />
+      <CloseButton label="Close browser" onClick={() => closeBrowser(session)} />
     </div>
   )
 }

@@ -1,7 +1,7 @@
 import type { BrowserButton } from '../../../lab/traffic/browser'
 import type { Navigation } from '../../../lab/traffic/web-page'
 import type { Session } from '../../session/owners/session'
-import { browserPanelStore } from '../../session/view/browser-state'
+import { browserPanelStore, browserSizeStore } from '../../session/view/browser-state'
 import { uiStore } from '../../session/view/ui-state'
 import { runLab } from '../lab'
 
@@ -27,5 +27,6 @@ export function pressBrowser(session: Session, button: BrowserButton): void {
 
 export function closeBrowser(session: Session): void {
   browserPanelStore(session).setState({ closedAt: session.lab.get()?.browser?.openCount })
+  browserSizeStore(session.page).setState({ isEnlarged: false })
   if (session === session.page.run.present) pressBrowser(session, 'close')
 }

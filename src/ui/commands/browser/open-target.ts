@@ -28,7 +28,7 @@ export async function openTarget(session: Session, target: Subject | string): Pr
 
 /** Visitors may come from inside the cluster, where they use a Service's name or cluster IP. */
 async function visitUrl(session: Session, url: string): Promise<string | undefined> {
-  const { hostname, pathname, search } = new URL(url.includes('://') ? url : `http://${url}`)
+  const [, hostname = '', path = ''] = /^(?:\w+:\/\/)?([^:/]*)[^/]*\/?(.*)/.exec(url) ?? []
   const [name, namespace = 'default'] = hostname.split('.')
   const { services } = session.cluster
   const service =
@@ -36,7 +36,7 @@ async function visitUrl(session: Session, url: string): Promise<string | undefin
     services.all().find(({ spec }) => spec?.clusterIP === hostname)
   if (!service) return url
   const home = await serviceUrl(session, service)
-  return home && home + pathname.slice(1) + search
+  return home && home + path
 }
 
 async function subjectUrl(session: Session, { kind, key }: Subject): Promise<string | undefined> {
