@@ -17,6 +17,7 @@ export class Inliner {
   hasCircularImport = false
   readonly countCharacters = limitedCounter('characters, counting each use of a picture or style')
   readonly #countSheets = limitedCounter('style sheets, counting each use')
+  readonly #countUses = limitedCounter('uses of pictures and styles')
   readonly #openSheets = new Set<WebResource>()
   readonly #resources: ReadonlyMap<string | undefined, WebResource>
 
@@ -57,6 +58,7 @@ export class Inliner {
   }
 
   #find(reference: string, base: string): WebResource | undefined {
+    this.#countUses(1)
     const key = keyOf(reference, base)
     const resource = key ? this.#resources.get(key) : undefined
     this.countCharacters(base.length + (resource?.body.length ?? 0))

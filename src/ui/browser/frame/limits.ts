@@ -7,6 +7,8 @@ export const limits = {
   'attributes on one element': 200,
   'style sheets, counting each use': 500,
   'characters, counting each use of a picture or style': 8_000_000,
+  'uses of pictures and styles': 10_000,
+  'characters in one word': 50_000,
   lines: 50_000,
 }
 
@@ -17,6 +19,11 @@ export function enforceLimit(unit: keyof typeof limits, count: number): void {
   if (count <= limits[unit]) return
   const limit = `${limits[unit].toLocaleString('en-US')} ${unit}`
   throw new UnshowablePage(`This page is too large to show. The limit is ${limit}.`)
+}
+
+/** WebKit wraps a word in quadratic time: 75 s for 2 MB. */
+export function enforceWordLimit(text: string): void {
+  for (const word of text.split(/[ \t\n]+/)) enforceLimit('characters in one word', word.length)
 }
 
 /** Returns a function that adds to a total, and enforces the limit on it. */

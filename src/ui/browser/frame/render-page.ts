@@ -1,8 +1,8 @@
-import DOMPurify from 'dompurify'
 import type { WebPage } from '../../../lab/traffic/web-page'
 import { dataUrlOf, decodeBody, mediaTypeOf } from './content-type'
-import { enforceLimit, limitedCounter, UnshowablePage } from './limits'
+import { enforceLimit, enforceWordLimit, limitedCounter, UnshowablePage } from './limits'
 import { rewriteHtml } from './rewrite-html'
+import { sanitize } from './sanitize'
 
 export interface RenderedPage {
   /** A sanitized document that refers to nothing outside itself. */
@@ -40,22 +40,12 @@ function renderByType(page: WebPage): RenderedPage {
   if (text.includes('\0')) throw new UnshowablePage('This is binary data. Use curl to save it.')
   const shown = type.endsWith('json') ? indentJson(text) : text
   enforceLimit('lines', shown.split(/\r\n?|\n/).length)
+  enforceWordLimit(shown)
   const escaped = shown.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
   return {
     html: `<pre style="margin:0;white-space:pre-wrap;overflow-wrap:anywhere">\n${escaped}</pre>`,
   }
 }
-
-const sanitize = (html: string): string =>
-  DOMPurify(window).sanitize(html, {
-    WHOLE_DOCUMENT: true,
-    // DOMPurify tests most attributes against this, so it also has to match what isn't a URL.
-    ALLOWED_URI_REGEXP: /^(about:blank#|data:|(?![a-z][\w+.-]*:|[/\\]{2}))/i,
-    ADD_ATTR: ['form', 'formaction', 'formmethod', 'formnovalidate', 'text', 'link'],
-    FORBID_ATTR: ['autofocus', 'loading', 'srcset'],
-    // This check would drop fields called "name" or "title". `rewriteHtml` protects `document`.
-    SANITIZE_DOM: false,
-  })
 
 /** Changes only white space, so large numbers and duplicate keys stay as they were sent. */
 function indentJson(text: string): string {

@@ -3,7 +3,7 @@ import { serialize, defaultTreeAdapter as tree } from 'parse5'
 import type { WebPage } from '../../../lab/traffic/web-page'
 import { inertUrlPrefix } from './frame-document'
 import { Inliner } from './inliner'
-import { limitedCounter } from './limits'
+import { enforceWordLimit, limitedCounter } from './limits'
 import { type ParsedElement, parseHtml } from './parse-html'
 import { resolveWebUrl } from './web-url'
 
@@ -75,17 +75,17 @@ function* notesFor(element: ParsedElement): Generator<string> {
 function rewriteTag(element: ParsedElement, attributes: Attributes, context: Context): void {
   const { base, inliner } = context
   const { tagName } = element
+  const text = element.childNodes.map((node) => ('value' in node ? node.value : ' ')).join('')
   const relations = attributes.get('rel')?.toLowerCase().split(/\s+/) ?? []
   if (tagName === 'link' && relations.includes('stylesheet') && !relations.includes('alternate')) {
     setCss(element, inliner.inlineSheet(attributes.get('href') ?? '', base))
     attributes.delete('href')
   } else if (tagName === 'style') {
-    const css = element.childNodes.map((node) => ('value' in node ? node.value : '')).join('')
-    setCss(element, inliner.inlineCss(css, base))
+    setCss(element, inliner.inlineCss(text, base))
   } else if (droppedTags.test(tagName) || embeddingTags.test(tagName)) {
     tree.detachNode(element)
     attributes.clear()
-  }
+  } else enforceWordLimit(text)
   if (tagName === 'noscript') element.tagName = 'span'
   if (tagName === 'form' && !attributes.has('action')) attributes.set('action', '')
   if (/^(form|input|textarea|select)$/.test(tagName)) attributes.set('autocomplete', 'off')
@@ -112,9 +112,7 @@ function rewriteAttribute(
     inliner.countCharacters(base.length + url.length)
     return inertUrlPrefix + (resolveWebUrl(value, isAction && !value ? url : base) ?? '')
   }
-  if (name === 'href' && /(Gradient|pattern|Path|use)$/.test(tagName)) {
-    return value.startsWith('#') ? value : ''
-  }
+  if (name === 'href' && value.startsWith('#')) return value
   if (/^(src|href|background)$/.test(name)) return inliner.inlinePicture(value.trim(), base)
   return cssAttributes.test(name) ? inliner.inlineCss(value, base) : value
 }
