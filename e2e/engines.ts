@@ -5,6 +5,7 @@ import { expect, test } from '@playwright/test'
 import { browsers, findExecutable, howToInstall } from '../src/testing/browsers/browsers'
 import { web } from '../src/testing/page/manifests'
 import { Tab } from './tab'
+import { browseUntrustedPages } from './untrusted-pages'
 
 const id = (testId: string, attributes = '') => `[data-testid="${testId}"]${attributes}`
 const worker = (attributes: string) => id('machine', `[data-name="worker-2"]${attributes}`)
@@ -84,6 +85,7 @@ for (const kind of browsers) {
     const driver = await kind.open(executable!)
     try {
       await walkThrough(new Tab(driver), baseURL!)
+      await test.step('browse untrusted pages', () => browseUntrustedPages(new Tab(driver)))
     } catch (error) {
       fs.writeFileSync(test.info().outputPath('failure.png'), await driver.screenshot())
       throw error

@@ -23,6 +23,7 @@ const namedKeys: { readonly [key: string]: string } = {
   Control: '\uE009',
   Enter: '\uE006',
   Escape: '\uE00C',
+  Tab: '\uE004',
 }
 
 /** The input actions of a click. WebDriver and WebDriver BiDi share their format. */

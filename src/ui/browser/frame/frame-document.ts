@@ -44,6 +44,7 @@ function showPages(): void {
     scrollTo({ left, top, behavior: 'instant' })
     if (content.url !== shownUrl) scrollToFragment(content.url)
     shownUrl = content.url
+    parent.postMessage({ shownUrl }, '*')
   }
   addEventListener('message', ({ source, data }) => source === parent && void show(data))
   const send = (to: Navigation) => parent.postMessage(to, '*')

@@ -17,6 +17,7 @@ export function PageView({
 }) {
   const frame = useRef<HTMLIFrameElement>(null)
   const [loadCount, setLoadCount] = useState(0)
+  const [shownUrl, setShownUrl] = useState<unknown>()
   const { html, notes = [], hasPasswordField, refusal } = useMemo(() => renderPage(page), [page])
 
   useEffect(() => {
@@ -27,6 +28,7 @@ export function PageView({
   useEffect(() => {
     const receive = ({ source, data }: MessageEvent) => {
       if (source !== frame.current?.contentWindow) return
+      if (data?.shownUrl) setShownUrl(data.shownUrl)
       const url = resolveWebUrl(data?.url)
       if (url) onNavigate(typeof data.form === 'string' ? { url, form: data.form } : { url })
     }
@@ -45,6 +47,7 @@ export function PageView({
       <iframe
         ref={frame}
         title={`Page at ${page.url}`}
+        aria-busy={shownUrl !== page.url}
         // Never add allow-same-origin: the playground's origin holds the user's saved work.
         sandbox="allow-scripts allow-forms"
         srcDoc={frameDocument}
