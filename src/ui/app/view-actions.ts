@@ -92,6 +92,7 @@ function panelActions(page: Page): readonly ViewAction[] {
       keywords: 'web page url address',
       needs: 'traffic',
       run: () => {
+        const session = page.shown
         const shown = session.lab.get()?.browser ?? shownStream(session) ?? nextVisit(session)
         browserAction(session, shown?.url ?? 'localhost:8080').run()
       },

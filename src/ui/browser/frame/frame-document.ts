@@ -86,7 +86,7 @@ const policy =
 
 /** The policy follows our script, so it needs to allow none. It outlasts its element. */
 export const frameDocument = `<!doctype html>
-<style>[data-masked]{-webkit-text-security:disc}a,img{-webkit-touch-callout:none}</style>
+<style>body{max-width:100%}[data-masked]{-webkit-text-security:disc}a,img{-webkit-touch-callout:none}</style>
 <script>(${showPages})()</script>
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta http-equiv="X-DNS-Prefetch-Control" content="off">`
