@@ -1,18 +1,26 @@
 // The host names and IP addresses of a cluster's machines.
+
 import { flavorOf } from '../add-ons/cloud/provider/flavors'
 import type { Networking } from '../cli/login/kubeadm/networking'
+import { installerOf, nodePosition } from '../lab/spec/installers'
 import {
   type ClusterSpec,
+  hasApiBalancer,
   isExam,
   type ListedNode,
   podNetworksOf,
   serviceNetworksOf,
 } from '../lab/spec/spec'
 import { internetIp } from '../node/network/public-addresses'
+import { formatIpv4, parseIpv4 } from '../std/ipv4'
 
 /** The load balancer in front of the API servers: kubeadm's `controlPlaneEndpoint`. */
 export const balancerName = (spec: ClusterSpec): string => unlistedName(spec, 'lb-1')
-export const apiServerOf = (spec: ClusterSpec): string => `${balancerName(spec)}:6443`
+export const apiServerOf = (spec: ClusterSpec): string =>
+  `${hasApiBalancer(spec) ? balancerName(spec) : masterIp(spec, 1)}:6443`
+/** The machine to which clients of the API connect. */
+export const apiEndpointName = (spec: ClusterSpec): string =>
+  hasApiBalancer(spec) ? balancerName(spec) : masterName(spec, 1)
 export const balancerIp = '192.168.0.10'
 /** The name of the user's computer in lab commands, and of the process that is its API client. */
 export const outsideKeyword = 'outside'
@@ -68,6 +76,8 @@ export function unlistedName(spec: ClusterSpec, name: string): string {
 
 /** The name of a machine that neither the spec's list nor a provider names. */
 function numberedName(spec: ClusterSpec, role: ListedNode['role'], number: number): string {
+  const named = installerOf(spec)?.nodeName?.(spec, role, number)
+  if (named) return named
   const digits = String(number).padStart(2, '0')
   const examName = role === 'worker' ? `node${digits}` : `controlplane${number > 1 ? digits : ''}`
   return unlistedName(spec, isExam(spec) ? examName : `${role}-${number}`)
@@ -75,8 +85,21 @@ function numberedName(spec: ClusterSpec, role: ListedNode['role'], number: numbe
 
 export const masterName = (spec: ClusterSpec, number: number): string =>
   listedNode(spec, 'master', number)?.name ?? numberedName(spec, 'master', number)
-export const masterIp = (number: number): string => `192.168.0.${10 + number}`
+export const masterIp = (spec: ClusterSpec, number: number): string =>
+  successiveIp(spec, 'master', number) ?? `192.168.0.${10 + number}`
 const etcdIpBase = 30
+
+/** Undefined unless the spec has a `firstNodeIp`. */
+function successiveIp(
+  spec: ClusterSpec,
+  role: ListedNode['role'],
+  number: number,
+): string | undefined {
+  const first = spec.firstNodeIp && parseIpv4(spec.firstNodeIp)
+  if (!first) return undefined
+  const step = installerOf(spec)?.addressStep ?? 1
+  return formatIpv4(first + (nodePosition(spec, role, number) - 1) * step)
+}
 
 /** The addresses with which the cluster was installed. `kubeadm init` can choose others. */
 export const installedNetworking = (spec: ClusterSpec): Networking => ({
@@ -95,7 +118,10 @@ export const workerNumberMax = 63_000
  * The IP address of a worker. Each /24 holds 250 workers, starting at 192.168.1.0/24. A /24 is
  * skipped if one of its addresses is the name of a listed node.
  */
-export function workerIp({ nodes }: ClusterSpec, number: number): string {
+export function workerIp(spec: ClusterSpec, number: number): string {
+  const successive = successiveIp(spec, 'worker', number)
+  if (successive) return successive
+  const { nodes } = spec
   const index = number - 1
   let octet = 1 + Math.floor(index / 250)
   for (const used of nodes ? indexOf(nodes).usedOctets : []) if (used <= octet) octet++
@@ -116,7 +142,7 @@ export const isOwnWorker = ({ workers, ownWorkers }: ClusterSpec, number: number
 export function workerName(spec: ClusterSpec, number: number, group?: string): string {
   const listed = listedNode(spec, 'worker', number)
   if (listed) return listed.name
-  if (isExam(spec)) return ownWorkerName(spec, number)
+  if (isExam(spec) || spec.installer) return ownWorkerName(spec, number)
   const flavor = flavorOf(spec)
   const { region } = spec
   const identity = { number, ip: workerIp(spec, number), group: group ?? flavor.firstGroup, region }
@@ -150,6 +176,6 @@ export function etcdHosts(spec: ClusterSpec): readonly EtcdHost[] {
     const number = index + 1
     return etcdMachines > 0
       ? { name: `etcd-${number}`, ip: `192.168.0.${etcdIpBase + number}` }
-      : { name: masterName(spec, number), ip: masterIp(number) }
+      : { name: masterName(spec, number), ip: masterIp(spec, number) }
   })
 }

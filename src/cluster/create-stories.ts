@@ -5,14 +5,14 @@ import type { Diagnosis } from '../lab/diagnosis/diagnosis'
 import type { ActionReport } from '../lab/explanations/result'
 import type { ClusterSpec } from '../lab/spec/spec'
 import type { CauseStep } from '../sim/causes'
-import { balancerName, masterNames, outsideName } from './addresses'
+import { apiEndpointName, masterNames, outsideName } from './addresses'
 import type { Cluster } from './cluster'
 import { memberOn } from './etcd-members'
 
 export function topologyOf(spec: ClusterSpec): Topology {
   return {
     userMachine: outsideName(spec),
-    balancer: balancerName(spec),
+    balancer: apiEndpointName(spec),
     masters: masterNames(spec),
     hasWorkers: spec.workers > 0,
     isEtcdStacked: spec.etcdMachines === 0,

@@ -11,6 +11,8 @@ export interface KubeconfigFields {
   readonly server: string
   /** The name of the kubeconfig's cluster entry. Undefined for `kubernetes`. */
   readonly clusterName?: string
+  /** Undefined for `USER@CLUSTER`. */
+  readonly contextName?: string
   /** The CAs that the server's certificate is verified against. */
   readonly roots: readonly Certificate[]
   /** `insecure-skip-tls-verify`. */
@@ -38,6 +40,7 @@ export class Kubeconfig implements FileContent {
 
 function formatKubeconfig(fields: KubeconfigFields): string {
   const { server, roots, user, keyPair, token, clusterName = 'kubernetes' } = fields
+  const { contextName = `${user}@${clusterName}` } = fields
   const credentials = keyPair
     ? `client-certificate-data: ${encodeBase64(keyPair.certificate.pem)}
     client-key-data: ${encodeBase64(keyPair.key.pem)}`
@@ -52,8 +55,8 @@ contexts:
 - context:
     cluster: ${clusterName}
     user: ${user}
-  name: ${user}@${clusterName}
-current-context: ${user}@${clusterName}
+  name: ${contextName}
+current-context: ${contextName}
 kind: Config
 users:
 - name: ${user}

@@ -10,7 +10,7 @@ import {
   podNetworksOf,
   serviceNetworksOf,
 } from '../../lab/spec/spec'
-import { apiServerOf, balancerName, etcdHosts } from '../addresses'
+import { apiServerOf, etcdHosts } from '../addresses'
 import { reservationLines } from './listed-reservations'
 import { installedAuthority } from './pki'
 
@@ -31,7 +31,7 @@ caCertificateValidityPeriod: 87600h0m0s
 certificateValidityPeriod: 8760h0m0s
 certificatesDir: ${pki}
 clusterName: kubernetes
-controlPlaneEndpoint: ${balancerName(spec)}:6443
+controlPlaneEndpoint: ${apiServerOf(spec)}
 controllerManager: {}
 dns: {}
 encryptionAlgorithm: RSA-2048

@@ -113,7 +113,7 @@ export function etcdFlags(spec: ClusterSpec, { name, ip: ownIp }: EtcdHost): str
 }
 
 function etcd(spec: ClusterSpec, master: number): Component {
-  const host = { name: masterName(spec, master), ip: masterIp(master) }
+  const host = { name: masterName(spec, master), ip: masterIp(spec, master) }
   return {
     annotation: `etcd.advertise-client-urls: ${url(host.ip, 2379)}`,
     flags: etcdFlags(spec, host),
@@ -133,7 +133,7 @@ function etcd(spec: ClusterSpec, master: number): Component {
 }
 
 function apiserver(spec: ClusterSpec, master: number, { serviceSubnet }: Networking): Component {
-  const ownIp = masterIp(master)
+  const ownIp = masterIp(spec, master)
   return {
     annotation: `kube-apiserver.advertise-address.endpoint: ${ownIp}:6443`,
     flags: [

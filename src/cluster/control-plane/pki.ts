@@ -4,6 +4,7 @@ import type { KeyPair } from '../../api/pki/certificate'
 import type { FileContent, OpenFile } from '../../api/pki/files'
 import {
   type AuthorityName,
+  adminKubeconfig,
   type CertificateHost,
   createAuthority,
   issueKeyPair,
@@ -14,9 +15,10 @@ import {
   kubeadmCertificates,
   kubeadmKubeconfigs,
 } from '../../api/pki/kubeadm'
-import type { Kubeconfig } from '../../api/pki/kubeconfig'
+import { Kubeconfig } from '../../api/pki/kubeconfig'
 import { fixedKeys, PublicKeyFile } from '../../api/pki/private-key'
 import { certificateHost } from '../../cli/login/kubeadm/networking'
+import { installerOf } from '../../lab/spec/installers'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { type Micros, millis } from '../../sim/time'
 import { installedNetworking, masterIp, masterName } from '../addresses'
@@ -58,6 +60,14 @@ export function installedKubeconfig(
   return issueKubeconfig(entry, certificateHost(machine, installedNetworking(spec)), options)
 }
 
+/** The user's copy of admin.conf, with the names that the cluster's installer gives its entries. */
+export function userKubeconfig(spec: ClusterSpec, master: NamedAddress): Kubeconfig {
+  const admin = installedKubeconfig(spec, adminKubeconfig, master)
+  const name = installerOf(spec)?.contextName?.(spec)
+  if (!name) return admin
+  return new Kubeconfig({ ...admin.fields, clusterName: name, contextName: name, user: name })
+}
+
 /**
  * Creates the .crt and .key files of those of kubeadm's certificates whose name `isWanted` accepts.
  */
@@ -84,7 +94,7 @@ export function installedCertificates(
 
 /** The files of kubeadm's phases `certs` and `kubeconfig` on a master. */
 export function masterPki(spec: ClusterSpec, master: number): PkiFiles {
-  const machine = { name: masterName(spec, master), ip: masterIp(master) }
+  const machine = { name: masterName(spec, master), ip: masterIp(spec, master) }
   const hasMember = spec.etcdMachines === 0
   const files = installedCertificates(spec, machine, (name) => hasMember || !/^etcd-/.test(name))
   // With external etcd, a master gets the certificate of etcd's CA without its key.

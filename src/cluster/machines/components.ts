@@ -74,21 +74,22 @@ export function masterComponents(
   gitVersion?: string,
 ): { readonly [name in MasterComponent]?: ComponentFactory } {
   const { spec } = options
+  const machineIp = masterIp(spec, master)
   const etcd = spec.hosted ? () => etcdUnit(options) : etcdComponent(options)
   return {
     ...(spec.etcdMachines > 0 ? {} : { etcd }),
     'kube-apiserver': apiserver(options, master, gitVersion),
     'kube-controller-manager': withKubeconfig(
       'controller-manager.conf',
-      master,
+      machineIp,
       controllerManager(options),
     ),
-    'kube-scheduler': schedulerComponent({ spec, machineIp: masterIp(master) }),
+    'kube-scheduler': schedulerComponent({ spec, machineIp }),
     ...(spec.provider === 'cloud'
       ? {
           'cloud-controller-manager': withKubeconfig(
             'cloud-controller-manager.conf',
-            master,
+            machineIp,
             cloudManager,
           ),
         }
@@ -104,10 +105,10 @@ type ClientFactory = (
 ) => ReturnType<ComponentFactory>
 
 /** Loads the kubeconfig that `--kubeconfig` names, or else kubeadm's `file`, for a component. */
-function withKubeconfig(file: string, master: number, factory: ClientFactory): ComponentFactory {
+function withKubeconfig(file: string, machineIp: string, factory: ClientFactory): ComponentFactory {
   return (flags, _read, open) => {
     const path = flags.text('kubeconfig') ?? `/etc/kubernetes/${file}`
-    const config = loadClientConfig(path, open, masterIp(master))
+    const config = loadClientConfig(path, open, machineIp)
     return typeof config === 'string' ? commandFailed(config) : factory(flags, config, open)
   }
 }
@@ -184,7 +185,7 @@ function apiserver(
       etcdTls,
       serviceCidr,
       nodePortRange: { first, last },
-      advertiseAddress: flags.text('advertise-address') ?? masterIp(master),
+      advertiseAddress: flags.text('advertise-address') ?? masterIp(spec, master),
       // Anonymous requests are off if every request would be allowed.
       authentication: authorizationModes.includes('AlwaysAllow')
         ? { ...authentication, allowsAnonymous: false }

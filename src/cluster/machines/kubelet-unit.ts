@@ -1,8 +1,10 @@
 // The systemd unit `kubelet.service`, which runs the release that is installed on the machine.
+
 import { initialVersion } from '../../api/machinery/releases'
 import { bootstrapKubeconfigPath, kubeletKubeconfigPath } from '../../api/pki/kubelet-files'
 import { versionOfBinary } from '../../cli/login/installed-tools'
 import { type UnitFile, vendorDirectory } from '../../cli/login/unit-files'
+import { installerOf } from '../../lab/spec/installers'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { type CommandOptions, configurationPath, kubeletCommand } from '../../node/kubelet/command'
 import { runtimeKinds } from '../../node/runtime/runtime-kind'
@@ -55,7 +57,8 @@ export function kubeletUnit(
         : initialVersion
       if (!version) return { start: () => env.exit(execFailed) }
       const isControlPlane = files?.exists('/etc/kubernetes/manifests/kube-apiserver.yaml')
-      const taints = isControlPlane ? [controlPlaneTaint] : []
+      const isTainted = isControlPlane && (installerOf(spec)?.taintsMasters(spec) ?? true)
+      const taints = isTainted ? [controlPlaneTaint] : []
       const installation = {
         commandLine: parseCommandLine(args.join('\n')),
         runtime: runtimeKinds[node.runtime ?? 'containerd'],

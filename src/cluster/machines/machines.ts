@@ -5,7 +5,6 @@ import { flavorOf } from '../../add-ons/cloud/provider/flavors'
 import type { ConfigMap } from '../../api/generated/core-v1'
 import { parseRange } from '../../api/machinery/address-range'
 import { initialVersion, latestVersion } from '../../api/machinery/releases'
-import { adminKubeconfig } from '../../api/pki/kubeadm'
 import { etcdTools, examSystem, nodeSystem, serverSystem } from '../../cli/login/installed-tools'
 import { journalText } from '../../cli/login/journal-text'
 import { sshd } from '../../cli/login/sshd'
@@ -26,7 +25,6 @@ import type { MachineRole } from '../../lab/state'
 import type { KubeletOptions } from '../../node/kubelet/options'
 import { datapath } from '../../node/network/datapath'
 import { kubeProxy } from '../../node/network/kube-proxy'
-import { loadBalancer } from '../../node/network/load-balancer'
 import { ipv6OfMachine } from '../../node/network/machine-ipv6'
 import { PodNetwork } from '../../node/network/pod-network'
 import { proxyCleanup } from '../../node/network/proxy-cleanup'
@@ -39,9 +37,8 @@ import type { UserImages } from '../../node/runtime/images/user-images'
 import type { PodProgram } from '../../node/runtime/pod-program'
 import { runtimeKinds } from '../../node/runtime/runtime-kind'
 import type { Machine, MachineSpec } from '../../sim/machine'
-import type { ProcessEnv } from '../../sim/process'
 import type { Simulation } from '../../sim/simulation'
-import { type Micros, millis, seconds } from '../../sim/time'
+import { type Micros, seconds } from '../../sim/time'
 import type { FileList } from '../../userland/files/build'
 import {
   installFiles,
@@ -54,18 +51,12 @@ import { lookUpHosts } from '../../userland/net/hosts-file'
 import type { PortService } from '../../userland/net/network'
 import {
   apiServerOf,
-  balancerIp,
-  balancerName,
   type EtcdHost,
   etcdHosts,
   isOwnWorker,
   listedNode,
   masterIp,
   masterName,
-  masterNames,
-  outsideIp,
-  outsideKeyword,
-  outsideName,
   ownWorkerName,
   workerIp,
   workerName,
@@ -88,22 +79,19 @@ import {
 } from '../control-plane/images'
 import { masterFiles } from '../control-plane/installed-files'
 import { journalFile, nodeFiles, unjoinedFiles } from '../control-plane/node-files'
-import { installedAuthority, installedKubeconfig, masterPki, openIn } from '../control-plane/pki'
+import { installedAuthority, masterPki, openIn } from '../control-plane/pki'
 import { proxySettings } from '../control-plane/proxy-configuration'
 import { schedulerComponent } from '../control-plane/scheduler-component'
 import { newestMember } from '../etcd-members'
 import type { Extras } from '../extras'
 import type { LabHost } from '../lab-program/lab-program'
-import { Outside } from '../outside'
 import { inPodNetwork } from '../pod-egress'
 import { registerMetricsApiUnits } from '../register-metrics-api'
 import type { Registries } from '../registries'
 import type { Storage } from '../storage'
-import { advertisingNodes } from '../traffic/external-routes'
 import { type RequestObserver, serviceRulesOf } from '../traffic/request-observer'
 import type { UserActions } from '../user-actions/user-actions'
 import type { Laptop } from '../workstation/laptop'
-import { LaptopProcess, laptopName } from '../workstation/laptop-process'
 import { type ControlPlaneOptions, masterComponents } from './components'
 import { type Unit, unitFileList } from './installed-units'
 import { initControlPlane, installAddOns, joinControlPlane } from './kubeadm'
@@ -111,8 +99,6 @@ import { kubeletUnit } from './kubelet-unit'
 import { listedKubeletOptions } from './listed-kubelet'
 import { supervisor } from './supervisor'
 
-/** The boot time of the user's computer, which has to be up before any other machine. */
-export const outsideBootMicros: Micros = millis(1)
 /**
  * The minimum time from power-on until a machine's units start. Each machine adds a random part of
  * `bootSpread`.
@@ -129,7 +115,7 @@ interface InstalledDisk {
   readonly isNeeded: boolean
 }
 
-function lookUpHost(machine: Machine, name: string): string | undefined {
+export function lookUpHost(machine: Machine, name: string): string | undefined {
   const hosts = machineFilesIfCreated(machine)?.for(root).read('/etc/hosts')
   return hosts?.ok ? lookUpHosts(hosts.value, name)[0] : undefined
 }
@@ -321,6 +307,7 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
     contactRegistry: (env, host) =>
       deps.registries.contact(deps.lab.sim.machine(node.name)!, env, host),
   })
+  const region = spec.installer ? undefined : spec.region
   const agent = kubeletUnit(spec, node, {
     nodeName: node.name,
     ip: node.ip,
@@ -335,7 +322,7 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
     }),
     ...(isCloudInstance
       ? cloudKubeletOptions(spec, node)
-      : { zone: node.zone, region: node.isOwn ? onPremisesZone : spec.region }),
+      : { zone: node.zone, region: node.isOwn ? onPremisesZone : region }),
     ...(node.listed && listedKubeletOptions(spec, node.listed)),
   })
   const units: Unit[] = [
@@ -396,11 +383,11 @@ function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[]
     if (typeof factory !== 'function') return []
     return { name, factory, command: `/usr/local/bin/${name}` }
   })
-  deps.routes.join(masterName(spec, master), masterIp(master))
+  deps.routes.join(masterName(spec, master), masterIp(spec, master))
   // A hosted master reaches pods through a tunnel to the workers.
   units.push({
     name: 'network',
-    factory: datapath({ gateways: () => entryIps(sim, spec, masterIp(master)) }),
+    factory: datapath({ gateways: () => entryIps(sim, spec, masterIp(spec, master)) }),
   })
   // Managed Kubernetes services (GKE, EKS and AKS) don't let users log in to their masters.
   if (managedOf(spec) === 'plain') {
@@ -472,11 +459,11 @@ export function workerMachine(
   }
 }
 
-function masterMachine(sim: Simulation, deps: MachineDeps, number: number): MachineSpec {
+export function masterMachine(sim: Simulation, deps: MachineDeps, number: number): MachineSpec {
   const { spec } = deps
   const node: NodeSpec = {
     name: masterName(spec, number),
-    ip: masterIp(number),
+    ip: masterIp(spec, number),
     // The zones of an edge cluster or of listed nodes don't include the masters' location.
     zone: spec.edgeLatencyMicros > 0 || spec.nodes ? undefined : zoneOf(spec, number),
     cpu: spec.masterCpu,
@@ -500,7 +487,7 @@ function masterMachine(sim: Simulation, deps: MachineDeps, number: number): Mach
 }
 
 /** An external etcd machine. It runs one member under systemd, and isn't a Node. */
-function etcdMachine(sim: Simulation, deps: MachineDeps, member: number): MachineSpec {
+export function etcdMachine(sim: Simulation, deps: MachineDeps, member: number): MachineSpec {
   const { spec } = deps
   const { name, ip } = etcdHosts(spec)[member - 1] as EtcdHost
   const size = { cpu: spec.masterCpu, memory: spec.masterMemory, zone: zoneOf(spec, member) }
@@ -521,20 +508,11 @@ function etcdMachine(sim: Simulation, deps: MachineDeps, member: number): Machin
 }
 
 /**
- * Whether an IP address belongs to a master or a worker, whose ports are reachable from outside the
- * cluster.
- */
-function isNodeIp(sim: Simulation, ip: string): boolean {
-  const isNode = (role: string | undefined) => role === 'master' || role === 'worker'
-  return sim.machines.some(({ ip: machineIp, spec }) => machineIp === ip && isNode(spec.role))
-}
-
-/**
  * The addresses of the nodes through which outside machines reach pods and Services: the workers,
  * or the masters if they are the only Nodes. Nodes that have no Service rules or no link to
  * `clientIp` are left out, unless that leaves none.
  */
-function entryIps(sim: Simulation, { hosted }: ClusterSpec, clientIp: string): string[] {
+export function entryIps(sim: Simulation, { hosted }: ClusterSpec, clientIp: string): string[] {
   const withRole = (role: string) => sim.machines.filter(({ spec }) => spec.role === role)
   const workers = withRole('worker')
   const nodes = workers.length > 0 || hosted ? workers : withRole('master')
@@ -548,51 +526,4 @@ function entryIps(sim: Simulation, { hosted }: ClusterSpec, clientIp: string): s
       serviceRulesOf(node),
   )
   return (usable.length > 0 ? usable : nodes).map(({ ip }) => ip)
-}
-
-/**
- * Adds the user's computer, the API load balancer, the etcd machines, the masters and the workers,
- * all powered off.
- */
-export function addMachines(sim: Simulation, deps: MachineDeps): void {
-  const { spec, publicAddresses } = deps
-  const outsideNetwork = datapath({
-    gateways: () => entryIps(sim, spec, outsideIp),
-    startTrace: (caller) => deps.requests.startTrace(caller),
-    advertisers: (packet) => advertisingNodes(sim.machine(outsideName(spec)) as Machine, packet),
-    isMachine: (ip) => ip === balancerIp || isNodeIp(sim, ip),
-    machineAddresses: new Map([[balancerName(spec), balancerIp]]),
-    publicAddresses,
-  })
-  const createLaptop = (env: ProcessEnv) => {
-    const { Laptop, loginOptions } = deps.extras()
-    const firstMaster = { name: masterName(spec, 1), ip: masterIp(1) }
-    const kubeconfig = installedKubeconfig(spec, adminKubeconfig, firstMaster)
-    const masterLogin = () => loginOptions(deps, { ...firstMaster, master: 1 })
-    return new Laptop(env, { kubeconfig, masterLogin }, deps.lab)
-  }
-  sim.addMachine({
-    id: outsideName(spec),
-    ip: outsideIp,
-    role: 'client',
-    lookUpHost,
-    bootMicros: outsideBootMicros,
-    boot: (host) => {
-      host.start(outsideKeyword, (env) => new Outside(env, apiServerOf(spec)))
-      host.start(laptopName, (env) => new LaptopProcess(() => createLaptop(env)))
-      host.start('network', outsideNetwork)
-    },
-  })
-  deps.routes.join(balancerName(spec), balancerIp)
-  const backends = masterNames(spec).map((name) => `${name}:6443`)
-  sim.addMachine({
-    ...machine(sim, balancerName(spec), balancerIp, () => [
-      { name: 'load-balancer', factory: loadBalancer({ backends }) },
-    ]),
-    role: 'load-balancer',
-    bootMicros: seconds(1),
-  })
-  for (let n = 1; n <= spec.etcdMachines; n++) sim.addMachine(etcdMachine(sim, deps, n))
-  for (let n = 1; n <= spec.masters; n++) sim.addMachine(masterMachine(sim, deps, n))
-  for (let n = 1; n <= spec.workers; n++) sim.addMachine(workerMachine(sim, deps, n))
 }

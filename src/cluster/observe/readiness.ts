@@ -6,7 +6,7 @@ import { criServiceName } from '../../node/runtime/cri'
 import type { Machine } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'
 import { type Micros, seconds } from '../../sim/time'
-import { balancerIp, etcdHosts, masterNames } from '../addresses'
+import { apiEndpointName, etcdHosts, masterNames } from '../addresses'
 import { memberOn, voterMachines } from '../etcd-members'
 import { isReset } from './machine-state-cache'
 import { StoreView } from './store-view'
@@ -57,7 +57,7 @@ export class Readiness {
       ready &&
       this.#areNodesInitialized() &&
       this.#hasLeaders() &&
-      this.#sim.machine(balancerIp)?.power === 'on'
+      this.#sim.machine(apiEndpointName(this.#spec))?.power === 'on'
     )
   }
 
@@ -197,7 +197,7 @@ export class Readiness {
       )
     }
     const { links } = this.#sim
-    const balancer = this.#sim.machine(balancerIp)
+    const balancer = this.#sim.machine(apiEndpointName(this.#spec))
     return !balancer || (links.canDeliver(machine, balancer) && links.canDeliver(balancer, machine))
   }
 

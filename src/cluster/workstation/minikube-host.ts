@@ -11,7 +11,7 @@ import { ingressController, ingressNginxAddOn } from '../add-ons/ingress-nginx'
 import { metallbAddOn } from '../add-ons/metallb'
 import { metricsApiService, metricsServerAddOn } from '../add-ons/metrics-server'
 import type { Manifests } from '../add-ons/shared-manifests'
-import { balancerName } from '../addresses'
+import { apiServerOf } from '../addresses'
 
 const noStorage =
   'This cluster has no storage backend. Choose one with a storage driver under "New cluster".'
@@ -22,7 +22,7 @@ export function minikubeHost(
   dial: Dial,
 ): Omit<MinikubeHost, 'openPage'> {
   return {
-    server: dial({ url: `https://${balancerName(spec)}:6443`, isAdministrator: true }),
+    server: dial({ url: `https://${apiServerOf(spec)}`, isAdministrator: true }),
     hasLoadBalancers: spec.provider !== 'none',
     nodes: () => [...(spec.hosted ? [] : nodesOf(sim, 'master')), ...nodesOf(sim, 'worker')],
     addOns: (nodeIp) => {

@@ -4,6 +4,7 @@ import {
   boolean,
   type Check,
   type Checks,
+  fields,
   integerBetween,
   label,
   oneOf,
@@ -18,7 +19,9 @@ import {
   type ClusterSpec,
   defaultSpec,
   expanderNames,
+  installerNames,
   type ListedNode,
+  localProvisioners,
   managedNames,
   mastersMax,
   providerNames,
@@ -43,6 +46,12 @@ const network: Check = (value) =>
   typeof value === 'string' && /^\d{1,3}(\.\d{1,3}){3}\/\d{1,2}$/.test(value)
     ? undefined
     : 'must be an IPv4 network, such as "10.96.0.0/16"'
+/** The lab's own machines use other private ranges. */
+const nodeIp: Check = (value) =>
+  typeof value === 'string' &&
+  /^(172\.(1[6-9]|2\d|30)\.\d|192\.168\.[1-9]\d)\.[1-9]\d?$/.test(value)
+    ? undefined
+    : 'must be a low address of a private network, such as "192.168.49.2" or "172.18.0.2"'
 
 const groupsMax = 6
 /**
@@ -108,6 +117,11 @@ const checks: Checks & { readonly [field in Exclude<keyof ClusterSpec, 'nodes'>]
   dualStack: boolean,
   exam: optional(boolean),
   calls: optional(boolean),
+  installer: optional(oneOf(...installerNames)),
+  clusterName: optional(label),
+  firstNodeIp: optional(nodeIp),
+  directApi: optional(boolean),
+  localStorage: optional(fields({ className: label, provisioner: oneOf(...localProvisioners) })),
   etcdSnapshotCount: integerBetween(1, 1_000_000),
 }
 

@@ -42,6 +42,9 @@ export function managedBy(managed: ManagedName): Partial<ClusterSpec> {
   return { hosted: true, provider: 'cloud', managed, podsPerNode, ...location }
 }
 
+/** What the clusters of courses have in common: one master, and no zones or add-ons. */
+const courseCluster = { ...withoutAddOns, masters: 1, workers: 0, zones: [], directApi: true }
+
 /** The presets, by topic. A new page starts with the first preset. No preset sets the seed. */
 export const presetGroups: readonly PresetGroup[] = [
   {
@@ -94,6 +97,50 @@ export const presetGroups: readonly PresetGroup[] = [
         title: 'Exam practice',
         about: 'You are root on controlplane, as CKA exercises expect.',
         spec: { exam: true, masters: 1, workers: 1, zones: ['a'] },
+      },
+    ],
+  },
+  {
+    title: 'As in a course',
+    presets: [
+      {
+        id: 'minikube',
+        title: 'minikube',
+        about: 'One machine is both master and worker, as most tutorials expect.',
+        spec: {
+          ...courseCluster,
+          installer: 'minikube',
+          firstNodeIp: '192.168.49.2',
+          masterCpu: '4',
+          masterMemory: '8Gi',
+          localStorage: { className: 'standard', provisioner: 'k8s.io/minikube-hostpath' },
+        },
+      },
+      {
+        id: 'kind',
+        title: 'kind',
+        about: 'One node, with the names of “kind create cluster”.',
+        spec: {
+          ...courseCluster,
+          installer: 'kind',
+          firstNodeIp: '172.18.0.2',
+          masterCpu: '4',
+          masterMemory: '8Gi',
+          localStorage: { className: 'standard', provisioner: 'rancher.io/local-path' },
+        },
+      },
+      {
+        id: 'killercoda',
+        title: 'Like Killercoda',
+        about: 'You are root on controlplane, as its scenarios expect.',
+        spec: {
+          ...courseCluster,
+          installer: 'killercoda',
+          firstNodeIp: '172.30.1.2',
+          exam: true,
+          workers: 1,
+          localStorage: { className: 'local-path', provisioner: 'rancher.io/local-path' },
+        },
       },
     ],
   },

@@ -25,6 +25,16 @@ export type ManagedName = (typeof managedNames)[number]
 export const expanderNames = ['least-waste', 'most-pods', 'least-nodes', 'price', 'random'] as const
 export type ExpanderName = (typeof expanderNames)[number]
 
+export const installerNames = ['minikube', 'kind', 'killercoda'] as const
+export type InstallerName = (typeof installerNames)[number]
+
+export const localProvisioners = ['k8s.io/minikube-hostpath', 'rancher.io/local-path'] as const
+
+export interface LocalStorage {
+  readonly className: string
+  readonly provisioner: (typeof localProvisioners)[number]
+}
+
 /** A group of instances of one size, which the cluster autoscaler scales up and down. */
 export interface NodeGroup {
   readonly name: string
@@ -126,6 +136,16 @@ export interface ClusterSpec {
    * listen. Undefined in the runs and lessons that were written without calls.
    */
   readonly calls?: boolean
+  /** The tool whose names and defaults the cluster has. Undefined for Kubarium's own. See `installers.ts`. */
+  readonly installer?: InstallerName
+  /** minikube's profile, or kind's `--name`. Undefined for the installer's own name. */
+  readonly clusterName?: string
+  /** The first master's address, which the other nodes follow. Undefined for the lab's own network. */
+  readonly firstNodeIp?: string
+  /** Whether clients connect directly to a single master, without an API load balancer. */
+  readonly directApi?: boolean
+  /** The provisioner of a default class whose volumes are folders on one node. Undefined for none. */
+  readonly localStorage?: LocalStorage
 }
 
 /** Whether `exam` is in effect. It isn't where a provider names the machines or hides the masters. */
@@ -138,6 +158,9 @@ export const isExam = ({ exam, hosted, provider }: ClusterSpec): boolean =>
  */
 export const managedOf = ({ hosted, provider, managed }: ClusterSpec): ManagedName =>
   hosted && provider === 'cloud' ? managed : 'plain'
+
+export const hasApiBalancer = ({ directApi, masters, hosted }: ClusterSpec): boolean =>
+  !directApi || masters > 1 || hosted
 
 /** Whether the cluster autoscaler runs. Listed nodes belong to no known node group. */
 export const hasAutoscaler = ({ provider, nodes }: ClusterSpec): boolean =>

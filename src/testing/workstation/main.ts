@@ -1,7 +1,8 @@
 // `npm run type -- LINE …` runs command lines in order on a new cluster's workstation, and prints
 // their output. `--workers N` sets the number of workers (default 1), and a line such as `@5s`
-// advances virtual time. `--allow-downloads` and `--mirror PREFIX=URL` are those of `serve`.
+// advances virtual time. `--preset`, `--allow-downloads` and `--mirror PREFIX=URL` are those of `serve`.
 
+import { specFromFlags } from '../../hosts/server/cluster-flags'
 import { parseArguments } from '../../hosts/server/command-line'
 import { readDescriptions } from '../../hosts/server/descriptions'
 import { downloadFlags, parseDownloadPolicy } from '../../hosts/server/download/flags'
@@ -11,12 +12,15 @@ import { scenario } from '../scenario/scenario'
 import { typeWithDownloads } from './workstation'
 
 const { values, positionals: lines } = parseArguments(process.argv.slice(2), {
-  workers: { type: 'string', default: '1' },
+  workers: { type: 'string' },
+  preset: { type: 'string' },
   ...downloadFlags,
 })
 const download = nodeDownloader(parseDownloadPolicy(values))
 readDescriptions()
-const lab = scenario({ workers: Number(values.workers) })
+const lab = scenario(
+  values.preset ? specFromFlags(values) : { workers: Number(values.workers ?? 1) },
+)
 lab.boot()
 void lab.cluster.results
 for (const line of lines) {

@@ -12,7 +12,7 @@ const httpHost =
  */
 export function withIngressAddress(text: string, spec: ClusterSpec): string {
   if (!spec.ingress || spec.hosted || spec.provider !== 'none') return text
-  const masters = Array.from({ length: spec.masters }, (_, index) => masterIp(index + 1))
+  const masters = Array.from({ length: spec.masters }, (_, index) => masterIp(spec, index + 1))
   if (!masters.some((ip) => text.includes(ip))) return text
   return text.replace(httpHost, (ip) => (masters.includes(ip) ? ingressAddress : ip))
 }
