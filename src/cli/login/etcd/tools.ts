@@ -40,6 +40,8 @@ export const etcdutl: Tool = {
   notSimulated: ['completion', 'defrag', 'hashkv', 'migrate'],
 }
 
-export function etcdPrograms(env: ProcessEnv): { readonly [name: string]: Program } {
+export function etcdPrograms(env: ProcessEnv): {
+  readonly [name in 'etcdctl' | 'etcdutl']: Program
+} {
   return { etcdctl: toolProgram(env, etcdctl), etcdutl: toolProgram(env, etcdutl) }
 }

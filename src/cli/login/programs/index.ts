@@ -1,12 +1,12 @@
 import { kernelNetwork } from '../../../node/network/kernel'
+import { LazyModule } from '../../../sim/lazy-module'
 import type { ProcessEnv } from '../../../sim/process'
+import { lazyProgram } from '../../../userland/shell/lazy-program'
 import type { Program } from '../../../userland/shell/process'
 import { aptCache, aptMark } from '../apt/apt-cache'
 import { aptGet } from '../apt/apt-get'
 import { dpkg } from '../apt/dpkg'
 import { gpg } from '../apt/gpg'
-import { crictl } from '../crictl/crictl'
-import { etcdPrograms } from '../etcd/tools'
 import { iptables, iptablesSave } from '../iptables/iptables'
 import { ipset } from '../ipvs/ipset'
 import { ipvsadm } from '../ipvs/ipvsadm'
@@ -16,6 +16,9 @@ import { ip, type MachineIpv6Config } from './ip'
 import { lsblk } from './lsblk'
 import { powerCommand, shutdown } from './shutdown'
 import { systemctl } from './systemctl'
+
+const crictlModule = new LazyModule(() => import('../crictl/crictl'))
+const etcdModule = new LazyModule(() => import('../etcd/tools'))
 
 /** The IPv6 addresses of a machine in an IPv4-only cluster. */
 const ipv6Loopback = { nodeIp: '::1', podRange: '::1/128' }
@@ -53,7 +56,7 @@ export function administrationPrograms(
     dpkg,
     gpg,
     containerd,
-    crictl: crictl(env),
+    crictl: lazyProgram(crictlModule, ({ crictl }) => crictl(env)),
     systemctl: systemctl(env),
     ip: withAddresses((ipv4) => ip(env, { ...options, ...ipv4 })),
     iptables: withAddresses((ipv4) => iptables(env, ipv4)),
@@ -64,6 +67,7 @@ export function administrationPrograms(
     nft: withAddresses(({ podRange }) => nft(env, podRange, ipv6Addresses)),
     ipvsadm: ipvsadm(env, [env.self.ip, ...(ipv6Addresses ? [ipv6Addresses.nodeIp] : [])]),
     ipset: withAddresses(({ podRange }) => ipset(env, podRange)),
-    ...etcdPrograms(env),
+    etcdctl: lazyProgram(etcdModule, ({ etcdPrograms }) => etcdPrograms(env).etcdctl),
+    etcdutl: lazyProgram(etcdModule, ({ etcdPrograms }) => etcdPrograms(env).etcdutl),
   }
 }

@@ -1,14 +1,17 @@
+import { LazyModule } from '../../../../sim/lazy-module'
+import { lazyProgram } from '../../lazy-program'
 import { curl } from './curl/curl'
 import { dig, host } from './dig'
 import { httpd } from './httpd'
 import { arp, ifconfig, ip, route } from './links'
 import { nc } from './nc'
 import { nslookup } from './nslookup'
-import { openssl } from './openssl/openssl'
 import { ping } from './ping'
 import { netstat, ss } from './sockets'
 import { telnet, traceroute } from './telnet'
 import { wget } from './wget'
+
+const opensslModule = new LazyModule(() => import('./openssl/openssl'))
 
 export const networkPrograms = {
   arp,
@@ -20,7 +23,7 @@ export const networkPrograms = {
   nc,
   netstat,
   nslookup,
-  openssl,
+  openssl: lazyProgram(opensslModule, ({ openssl }) => openssl),
   ping,
   ping6: ping,
   route,

@@ -1,6 +1,5 @@
 import { LazyModule } from '../../../../sim/lazy-module'
 import { lazyProgram } from '../../lazy-program'
-import { awk } from './awk/awk'
 import { base64 } from './base64'
 import { bc } from './bc/bc'
 import { cat } from './cat'
@@ -21,7 +20,6 @@ import { egrep, fgrep, grep } from './grep/grep'
 import { gunzip, gzip, zcat } from './gzip'
 import { head } from './head'
 import { join } from './join'
-import { jq } from './jq/jq'
 import { nl } from './nl'
 import { withOutOfMemoryGuards } from './out-of-memory'
 import { less, more } from './pager'
@@ -42,13 +40,15 @@ import { wc } from './wc'
 import { xargs } from './xargs/xargs'
 import { yes } from './yes'
 
+const awkModule = new LazyModule(() => import('./awk/awk'))
+const jqModule = new LazyModule(() => import('./jq/jq'))
 const yqModule = new LazyModule(() => import('./yq/yq'))
 
 /**
  * The text-processing programs, by the name that an executable file uses to refer to its program.
  */
 export const textPrograms = withOutOfMemoryGuards({
-  awk,
+  awk: lazyProgram(awkModule, ({ awk }) => awk),
   base64,
   bc,
   cat,
@@ -69,7 +69,7 @@ export const textPrograms = withOutOfMemoryGuards({
   head,
   hexdump,
   join,
-  jq,
+  jq: lazyProgram(jqModule, ({ jq }) => jq),
   less,
   md5sum,
   more,
