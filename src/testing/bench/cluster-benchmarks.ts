@@ -1,10 +1,12 @@
 // Benchmarks of a whole cluster: boot time, pod startup, idle speed and memory per pod.
+
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { resourcePath } from '../../api/object'
 import { PODS } from '../../api/resources'
 import type { ApiResponse } from '../../client/request'
 import type { Cluster } from '../../cluster/cluster'
+import { type Preset, presets, specOf } from '../../lab/spec/presets'
 import { defaultSpec } from '../../lab/spec/spec'
 import { minutes, seconds } from '../../sim/time'
 import { createCluster } from '../fixtures/create-cluster'
@@ -116,6 +118,17 @@ export function bootTime(): Measurement[] {
   const startTime = performance.now()
   bootCluster(3)
   return [{ name: 'boot-default', value: Math.round(performance.now() - startTime), unit: 'ms' }]
+}
+
+/** Measures the boot of a preset as the page starts it, until its add-ons are installed. */
+export function presetBoot(id: string): Promise<Measurement[]> {
+  const spec = specOf(presets.find((preset) => preset.id === id) as Preset, 1)
+  return measureRepeatedly(`boot-preset-${id}`, () =>
+    measureCost(() => {
+      const cluster = createCluster(spec)
+      runUntil(cluster, () => cluster.ready() && cluster.hasAddOns())
+    }),
+  )
 }
 
 /**

@@ -10,6 +10,7 @@ import {
   idleSpeed,
   kubariumFleet,
   largeBoot,
+  presetBoot,
 } from './cluster-benchmarks'
 import { watchCpuSteal } from './cpu-steal'
 import { endpointChange } from './endpoint-change'
@@ -22,6 +23,8 @@ import { whatIfReport } from './what-if'
 const now = () => performance.now()
 const groups: { readonly [name: string]: () => Measurement[] | Promise<Measurement[]> } = {
   boot: bootTime,
+  'boot-add-ons': () => presetBoot('default'),
+  'boot-one-node': () => presetBoot('minikube'),
   'boot-1000': () => largeBoot(1_000),
   'boot-5000': () => largeBoot(5_000),
   services: endpointChange,
