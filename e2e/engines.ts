@@ -38,6 +38,10 @@ async function walkThrough(tab: Tab, site: string): Promise<void> {
     await tab.click(id('terminal-screen'))
     await tab.typeLine('kubectl get deploy pasted -o name')
     await tab.expect([id('terminal-screen'), 'deployment.apps/pasted'])
+  })
+
+  await test.step('browse pages that try to run scripts and reach the network', async () => {
+    await browseUntrustedPages(tab)
     await tab.click(id('terminal-toggle'))
   })
 
@@ -85,7 +89,6 @@ for (const kind of browsers) {
     const driver = await kind.open(executable!)
     try {
       await walkThrough(new Tab(driver), baseURL!)
-      await test.step('browse untrusted pages', () => browseUntrustedPages(new Tab(driver)))
     } catch (error) {
       fs.writeFileSync(test.info().outputPath('failure.png'), await driver.screenshot())
       throw error
