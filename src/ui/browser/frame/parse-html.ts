@@ -15,7 +15,10 @@ class LimitedTokenizer extends Tokenizer {
 export type ParsedElement = DefaultTreeAdapterMap['element']
 
 /** Parses as a browser without scripts does. Throws `UnshowablePage` at a limit. */
-export function parseHtml(html: string) {
+export function parseHtml(html: string): {
+  root: DefaultTreeAdapterMap['document']
+  elements: ParsedElement[]
+} {
   const elements: ParsedElement[] = []
   const countElements = limitedCounter('elements')
   const countDepth = limitedCounter('levels of nesting')
