@@ -505,7 +505,7 @@ export class Cluster {
     const { extras, images } = this.#machineDeps
     env.causes.enter(commandStep(command))
     this.actions.setup.record(command)
-    const report = env.spawn(extras().buildOwnImage(env, images, command))
+    const report = env.spawn(extras().buildOwnImage(env, { sim: this.sim, images }, command))
     report.onDone(({ fault }) => this.actions.recordResult(labelOf(command), fault?.text))
     return this.actions.trackRunning(report)
   }

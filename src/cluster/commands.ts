@@ -254,6 +254,8 @@ export function perform(context: CommandContext, command: LabCommand): string | 
       return void machineDeps.images.addStandIns(command)
     case 'loadImage':
       return void machineDeps.images.load(command.image)
+    case 'setImageTag':
+      return new (machineDeps.extras().ImagePlaces)(sim, machineDeps.images).setTag(command)
     case 'describeImage':
       return describeImage(machineDeps.images, command)
     default:

@@ -29,6 +29,7 @@ import { buildOwnImage } from './build-image'
 import { createNarration } from './create-narration'
 import { createAuto, createStories } from './create-stories'
 import { createFileServer } from './file-server'
+import { ImagePlaces } from './image-places'
 import { loginOptions } from './login-options'
 import { machineNetwork } from './machine-network'
 import { Diagnoser } from './observe/diagnoser'
@@ -46,6 +47,7 @@ export const extras = {
   isStandIn,
   callsInCopy,
   buildOwnImage,
+  ImagePlaces,
   // The part of the kubelet that mounts claims and network volumes, and the site's NFS server.
   createVolumeManager: (host: VolumeHost) =>
     new VolumeManager(host, () => machineNetwork(host.env)),

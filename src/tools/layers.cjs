@@ -115,6 +115,7 @@ const table = {
     'net',
     'files',
     'lab/(inspections/(charts|inspection)|commands/commands|lesson-checks/words)',
+    'lab/(commands/(docker|parse-command)|host/clone)',
     'client',
     'api',
     'sim',

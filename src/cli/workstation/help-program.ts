@@ -6,6 +6,7 @@ const helpWith = (intro: string, morePrograms: string): Program =>
 
   kubectl, k      Work with the cluster. Tab completes commands, kinds and names
   helm            Install charts, also from a built-in repository: "helm help"
+  docker          Build and push images: "docker help"
   xdg-open URL    Open a page in the browser
 ${morePrograms}
 

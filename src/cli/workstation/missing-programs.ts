@@ -1,5 +1,6 @@
 // What to use instead of the programs that tutorials expect and the user's computer doesn't have.
-// They aren't in PATH, so that a script's `command -v docker` fails.
+// They aren't in PATH, so that a script's `command -v podman` fails.
+import { CliFailure } from '../cobra/failure'
 
 const ownTerminal = '"Use my own kubectl" or "npm run serve" in a clone of Kubarium'
 
@@ -15,8 +16,8 @@ const alternatives: readonly (readonly [names: string, advice: string])[] = [
     `run your own NAME against this cluster, through ${ownTerminal}`,
   ],
   [
-    'docker podman buildah nerdctl docker-compose',
-    'write a Dockerfile in the editor and choose "Build image…", or start a container with "kubectl run"',
+    'podman buildah nerdctl docker-compose',
+    'build an image with "docker build", or start a container with "kubectl run"',
   ],
   [
     'kind k3d k3s k0s microk8s kops talosctl vagrant multipass terraform tofu',
@@ -63,6 +64,10 @@ export function adviceForMissing(name: string): string | undefined {
   const placeholder = /(?<=own |-- )NAME/
   return text && `This simulated computer has no ${name}, so ${text.replace(placeholder, name)}.`
 }
+
+/** The failure of a subcommand that isn't simulated. It has the exit code of a missing program. */
+export const missingSubcommand = (command: string, instead: string): CliFailure =>
+  new CliFailure(`Kubarium doesn't simulate "${command}". ${instead}`, 127)
 
 /** Like `adviceForMissing`, for the tools that users expect on a machine after `ssh`. */
 export const adviceOnMachine = (name: string): string | undefined =>

@@ -1,6 +1,9 @@
+import { LazyModule } from '../../sim/lazy-module'
 import type { ProcessEnv } from '../../sim/process'
+import { lazyProgram } from '../../userland/shell/lazy-program'
 import type { Program } from '../../userland/shell/process'
 import type { UserTools } from '../login/host-computer'
+import type { DockerHost } from './docker/host'
 import { pageEditor } from './editor-program'
 import { helmProgram } from './helm-program'
 import { kubectlAlias } from './kubectl-alias'
@@ -9,7 +12,10 @@ import { adviceForMissing } from './missing-programs'
 import { scp } from './scp'
 import { ssh } from './ssh'
 
+const dockerModule = new LazyModule(() => import('./docker/docker'))
+
 interface UserToolsOptions extends KubectlHost, Pick<UserTools, 'download' | 'adviceForHost'> {
+  readonly docker: DockerHost
   readonly lab: Program
   readonly help: Program
   readonly open: Program
@@ -20,6 +26,9 @@ export function userTools(env: ProcessEnv, options: UserToolsOptions): UserTools
   const { dial, onExit, lab, help, open, download, adviceForHost } = options
   const programs = {
     code: pageEditor,
+    docker: lazyProgram(dockerModule, ({ docker }) => {
+      return (process) => docker(options.docker, process, process.args.slice(1))
+    }),
     helm: helmProgram(dial),
     help,
     k: kubectlAlias,

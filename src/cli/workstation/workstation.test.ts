@@ -24,7 +24,7 @@ it.each([
   ['echo worker-1 | xargs k get node -o name', 'node/worker-1\n'],
   ['sh -c "k get node -o name" | wc -l', '2\n'],
   ['help | grep -c "kubectl, k"', '1\n'],
-  ['command -v docker || echo none', 'none\n'],
+  ['command -v podman || echo none', 'none\n'],
   [
     'ssh worker-1 nslookup -type=a kubernetes.default.svc.cluster.local 10.96.0.10 | grep -c 10.96.0.1$',
     '1\n',
@@ -52,7 +52,7 @@ it('a static pod starts as soon as its manifest is written on the machine', () =
 
 it.each([
   ['k9s info', 127, 'no k9s, so run your own k9s against this cluster'],
-  ['docker build .', 127, 'choose "Build image…"'],
+  ['podman build .', 127, '"docker build"'],
   ['mysql -u root', 127, '"kubectl exec -it POD -- mysql"'],
   ['helmet', 127, 'helmet: command not found'],
   ['ssh worker-1 docker ps', 127, 'docker: command not found'],

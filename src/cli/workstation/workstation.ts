@@ -10,6 +10,7 @@ import { programsIn } from '../../userland/images/bases/base'
 import { debian } from '../../userland/images/bases/debian'
 import { packagePrograms } from '../../userland/images/packages/contents'
 import { HostComputer, type HostOptions } from '../login/host-computer'
+import type { DockerHost } from './docker/host'
 import { editorNames, pageEditor } from './editor-program'
 import type { MinikubeHost } from './minikube/host'
 import { minikubeProgram } from './minikube/minikube'
@@ -21,6 +22,7 @@ export const owner: User = { uid: 1000, gid: 1000, groups: [27] }
 interface WorkstationOptions extends Omit<HostOptions, 'hostname'> {
   /** The user's copy of kubeadm's admin.conf. */
   readonly kubeconfig: FileContent
+  readonly docker: DockerHost
   readonly minikube: MinikubeHost
 }
 
@@ -55,6 +57,7 @@ function installedFiles(kubeconfig: FileContent): FileList {
     'usr/local/bin/kubectl': newProgram('kubectl'),
     'usr/local/bin/lab': newProgram('lab'),
     ...programsIn('usr/local/bin', 'helm help k minikube open xdg-open', 'gnu/'),
+    'usr/bin/docker': newProgram('docker'),
     'usr/bin/scp': newProgram('scp'),
     'usr/bin/ssh': newProgram('ssh'),
     'home/user': newDirectory(owner),

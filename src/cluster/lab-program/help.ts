@@ -17,6 +17,7 @@ export const refusals: { readonly [type in CommandType]?: string } = {
   typeLine: 'type the line here instead',
   awaitLine: 'use "wait" instead',
   closeShell: 'use "exit" instead',
+  setImageTag: 'use "docker" instead',
   addStandIns: onlyCopy,
   addDisks: onlyCopy,
   finishDownload: 'use "curl" or "wget" instead',

@@ -61,7 +61,7 @@ export function addMachines(sim: Simulation, deps: MachineDeps): void {
     const firstMaster = { name: masterName(spec, 1), ip: masterIp(spec, 1) }
     const kubeconfig = userKubeconfig(spec, firstMaster)
     const masterLogin = () => loginOptions(deps, { ...firstMaster, master: 1 })
-    return new Laptop(env, { kubeconfig, masterLogin }, deps.lab)
+    return new Laptop(env, { kubeconfig, images: deps.images, masterLogin }, deps.lab)
   }
   sim.addMachine({
     id: outsideName(spec),

@@ -22,6 +22,7 @@ import { forwardingSysctls } from '../../userland/linux/sysctls'
 import { masterNames } from '../addresses'
 import { type RequestObserver, serviceRulesOf } from '../traffic/request-observer'
 import { runtimeOf } from './inspection'
+import { localImageAdvice } from './local-image-advice'
 import { containerLogTail, processLogTail } from './log-tails'
 import { leaderInspectors, programOf } from './programs'
 
@@ -137,6 +138,11 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
       const machine = sim.machine(id)
       const runtime = machine && runtimeOf(machine)
       return (mayPull ? runtime?.canPull(image) : runtime?.image(image) !== undefined) === true
+    },
+    localImageAdvice(id, image, pullPolicy) {
+      const machine = sim.machine(id)
+      const isLocal = machine && runtimeOf(machine)?.imageStore().isInDocker(image)
+      return isLocal ? localImageAdvice(spec, image, pullPolicy) : undefined
     },
     slicesOn: (machine, service) => serviceRulesOf(sim.machine(machine))?.slices(service) ?? [],
     policyBlock: (from, to, port, protocol) =>

@@ -10,13 +10,13 @@ const contentBytesMax = 64 * 1024
 /** The limit on the total size of all recorded file contents. */
 const totalBytesMax = 2 * 1024 * 1024
 /** The hidden files that users write themselves. */
-const userSettings = ['.bashrc', '.vimrc']
+const userSettings = ['.bashrc', '.dockerignore', '.vimrc']
 const filesMax = 1_000
 
 /**
- * Recursively lists the regular files in a working directory. Hidden files are skipped, because
- * they hold configuration that the simulator generates, such as the kubeconfig. A chart keeps its
- * hidden files, and larger ones: a public chart's values.yaml often exceeds 100 kB.
+ * Recursively lists the regular files in a working directory. Its own hidden files are skipped, because
+ * they hold configuration that the simulator generates, such as the kubeconfig. A chart keeps
+ * larger files: a public chart's values.yaml often exceeds 100 kB.
  */
 export function listFiles(
   files: UserFiles,
@@ -33,7 +33,7 @@ export function listFiles(
       if (found.length + directories.length > filesMax) return found
       const path = directory + name
       const node = files.stat(path, false)
-      if ((name.startsWith('.') && !isInChart && !userSettings.includes(path)) || !node.ok) continue
+      if ((path.startsWith('.') && !isInChart && !userSettings.includes(path)) || !node.ok) continue
       if (node.value.type === 'folder') directories.push(`${path}/`)
       if (node.value.type !== 'file' || !shouldInclude(path, node.value.content)) continue
       const { content, mode } = node.value

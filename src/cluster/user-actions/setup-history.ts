@@ -16,14 +16,19 @@ export class SetupHistory {
     if (isSetup(command) && this.#commands.length < commandsMax) this.#commands.push(command)
   }
 
-  /** Notes that the `lab` program runs a command. */
+  /** Notes that `lab` or `docker` runs a command. */
   noteTyped(command: LabCommand): void {
     this.#hasTyped ||= isSetup(command)
   }
 
   /** The images that the user built or described. */
   images(): readonly string[] {
-    return this.#commands.flatMap((command) => ('image' in command ? command.image : []))
+    return this.#commands.flatMap((command) => {
+      // An image that is only pulled, loaded or removed may be a public one.
+      const isMoved =
+        command.type === 'setImageTag' && (command.source ?? command).image === command.image
+      return 'image' in command && !isMoved ? command.image : []
+    })
   }
 
   /** Returns `FinalState.setup`. */

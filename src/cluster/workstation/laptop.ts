@@ -2,6 +2,7 @@ import type { FileContent } from '../../api/pki/files'
 import type { HostComputer } from '../../cli/login/host-computer'
 import { examBashrc } from '../../cli/login/installed-tools'
 import { type LoginOptions, machineComputer } from '../../cli/login/machine-computer'
+import type { DockerHost } from '../../cli/workstation/docker/host'
 import { examHelp, workstationHelp } from '../../cli/workstation/help-program'
 import { editableSizeMax, isSyncedFile } from '../../cli/workstation/synced-files'
 import { userTools } from '../../cli/workstation/user-tools'
@@ -14,6 +15,7 @@ import type { CompletionInspection, FilesInspection } from '../../lab/inspection
 import type { ProgramBody } from '../../lab/lab'
 import type { HomeFile } from '../../lab/runs/outcome'
 import { isExam } from '../../lab/spec/spec'
+import type { UserImages } from '../../node/runtime/images/user-images'
 import type { Machine } from '../../sim/machine'
 import type { ProcessEnv } from '../../sim/process'
 import type { Future } from '../../sim/task'
@@ -27,6 +29,7 @@ import { BrowserLauncher } from '../browser/launcher'
 import { type LabHost, labProgram } from '../lab-program/lab-program'
 import { machineNetwork } from '../machine-network'
 import { listFiles } from '../user-actions/home-files'
+import { dockerHost } from './docker-host'
 import { Downloads } from './downloads'
 import { hostAdvice } from './host-advice'
 import { kubectlDial } from './kubectl-dial'
@@ -38,6 +41,7 @@ import { workstationPlugin } from './workstation-network'
 
 interface LaptopOptions {
   readonly kubeconfig: FileContent
+  readonly images: UserImages
   /** The settings of a login on the first master. */
   readonly masterLogin: () => LoginOptions
 }
@@ -55,6 +59,7 @@ export class Laptop {
   readonly #console: MachineConsole | undefined
   #workstation: { readonly computer: HostComputer; readonly shells: Shells } | undefined
   readonly #lab: LabHost
+  readonly #docker: DockerHost
   /** The content that the page last uploaded to each top-level file, by name. */
   readonly #uploaded = new Map<string, string>()
   /**
@@ -63,8 +68,9 @@ export class Laptop {
    */
   #hiddenReason: HiddenReason | undefined
 
-  constructor(env: ProcessEnv, { kubeconfig, masterLogin }: LaptopOptions, lab: LabHost) {
+  constructor(env: ProcessEnv, { kubeconfig, images, masterLogin }: LaptopOptions, lab: LabHost) {
     this.#lab = lab
+    this.#docker = dockerHost(env, lab, images)
     this.#env = env
     this.#kubeconfig = kubeconfig
     const network = () => this.#startWorkstation().computer.network
@@ -214,6 +220,7 @@ export class Laptop {
       dial: kubectlDial(env, actions),
       onExit: (args, error) => actions.recordKubectl(args, error),
       lab: labProgram(this.#lab, () => this.#hiddenReason),
+      docker: this.#docker,
       help,
       open: (process) => this.browser.open(process, process.args.slice(1)),
       adviceForHost: (url, program) =>
@@ -230,6 +237,7 @@ export class Laptop {
     const computer = createWorkstation(env, {
       ...this.#tools(env, workstationHelp),
       kubeconfig: this.#kubeconfig,
+      docker: this.#docker,
       network: machineNetwork(env, workstationPlugin(env)),
       minikube: {
         ...minikubeHost(sim, spec, kubectlDial(env, actions)),

@@ -117,6 +117,8 @@ export interface Machinery {
   componentListens(pod: Pod, port: number): boolean
   /** Whether a machine would get the image if it tried now. `mayPull` is false for the policy Never. */
   getsImage(machine: string, image: string, mayPull: boolean): boolean
+  /** Returns how to get an image of the user's Docker to a machine. Undefined for other images. */
+  localImageAdvice(machine: string, image: string, pullPolicy?: string): string | undefined
   /** Returns the slices from which a machine's kube-proxy last wrote a Service's rules. */
   slicesOn(machine: string, service: string): readonly EndpointSlice[]
   /** Undefined if the NetworkPolicies allow the connection, or aren't enforced. */

@@ -80,8 +80,17 @@ export function creationVerdict(
   if (pull) {
     const node = pod.spec.nodeName ?? ''
     const mayPull = spec.imagePullPolicy !== 'Never'
-    const isCurrent = context.machinery?.getsImage(node, pull.image, mayPull)
+    const isAlways = spec.imagePullPolicy === 'Always'
+    const isOnNode = context.machinery?.getsImage(node, pull.image, false)
+    const isCurrent =
+      (isOnNode && !isAlways) || context.machinery?.getsImage(node, pull.image, mayPull)
     if (isCurrent) return { ...retrying(`pull ${pull.image}`), message }
+    const advice = context.machinery?.localImageAdvice(node, pull.image, spec.imagePullPolicy)
+    const { image } = pull
+    if (pull.type === 'image' && isOnNode)
+      return stuck({ type: 'alwaysPulls', image }, at('imagePullPolicy'), message)
+    if (pull.type === 'image' && advice)
+      return stuck({ type: 'localImage', image, advice }, at('image'), message)
     if (pull.type === 'image')
       return stuck(pull, at(mayPull ? 'image' : 'imagePullPolicy'), message)
     return stuck(pull, /timeout|refused/.test(message) ? machineSource(node) : at('image'), message)

@@ -1,6 +1,7 @@
 // Describes the user's lab commands.
 
 import { type LabCommand, trafficPerSecondDefault } from '../../lab/commands/commands'
+import { dockerPlace, type ImageTag, registryPlace } from '../../lab/commands/docker'
 import { formatCount, formatList } from '../../lab/explanations/words'
 import type { StepAction, StepObject } from '../../sim/causes'
 import { labelOf } from './names'
@@ -86,9 +87,20 @@ export function describeCommand(step: StepAction): string {
       return 'added the disks of the copied volumes'
     case 'loadImage':
       return `loaded the image ${command.image} onto every machine`
+    case 'setImageTag':
+      return describeImageTag(command)
     case 'describeImage':
       return `described the image ${command.image}`
     default:
       return `ran the lab command “${step.text}”`
   }
+}
+
+function describeImageTag({ image, places, source }: ImageTag): string {
+  const [place] = places
+  if (!source) return `removed the image ${image}`
+  if (place === registryPlace) return `pushed the image ${image}`
+  if (source.place === registryPlace) return `pulled the image ${image}`
+  if (place === dockerPlace) return `tagged the image ${image}`
+  return `loaded the image ${image} onto ${places.length > 1 ? `${places.length} nodes` : place}`
 }

@@ -48,6 +48,7 @@ export const commandRoles = {
   writeFile: 'neither',
   writeDirectory: 'neither',
   describeImage: 'neither',
+  setImageTag: 'neither',
   loadImage: 'neither',
   buildImage: 'neither',
   addStandIns: 'neither',

@@ -7,6 +7,7 @@ import type { ProviderApiState, QuotaName } from '../state'
 import type { BrowserCommand } from '../traffic/browser'
 import type { Hop } from '../traffic/hops'
 import type { RequestRoute } from '../traffic/requests'
+import type { DockerBuild, ImageTag } from './docker'
 import type { RegistrySetting } from './registries'
 import type { ExistingDisk, StandIns } from './stand-ins'
 import type { ImageDescription, ImageNames } from './user-image'
@@ -183,6 +184,8 @@ export type LabCommand =
   | ({ readonly type: 'describeImage' } & ImageNames & ImageDescription)
   /** Loads an image onto every machine. If no registry has it, its behavior is guessed. */
   | { readonly type: 'loadImage'; readonly image: string }
+  /** Names an image in Docker, in its registry or on nodes, or removes the name there. */
+  | ({ readonly type: 'setImageTag' } & ImageTag)
   /** Makes a generic server run in these containers instead of their images' programs. */
   | ({ readonly type: 'addStandIns' } & StandIns)
   /** Adds disks to the storage backend, for PersistentVolumes that already name them. */
@@ -193,6 +196,8 @@ export type LabCommand =
       readonly dockerfile: string
       /** The build context: file contents by file name. */
       readonly files?: { readonly [name: string]: string }
+      /** Set by `docker build`, whose image is stored in one place only. It replaces `files`. */
+      readonly docker?: DockerBuild
     } & ImageNames)
 
 /** A message about one line of a Dockerfile. Lines are numbered from 1. */

@@ -23,6 +23,7 @@ import {
   validateFields,
 } from './checks'
 import { type LabCommand, otherUrlsMax } from './commands'
+import { imageTagChecks } from './docker'
 import { parseDuration } from './duration'
 import { registryStates } from './registries'
 import { diskChecks, standInChecks } from './stand-ins'
@@ -211,6 +212,7 @@ export const checksByType: { readonly [type in LabCommand['type']]: Checks } = {
   loadImage: {
     image: (value) => (isImageReference(String(value)) ? nonEmptyString(value) : imageName(value)),
   },
+  setImageTag: imageTagChecks,
   addStandIns: standInChecks,
   addDisks: diskChecks,
   buildImage: buildChecks,

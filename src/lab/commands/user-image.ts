@@ -1,7 +1,9 @@
 // The fields and validators of the `describeImage` and `buildImage` commands.
+
 import type { Micros } from '../../sim/time'
 import { isPlainObject } from '../../std/plain-object'
 import { type Check, type Checks, integerBetween, optional, size, validateFields } from './checks'
+import { dockerBuild } from './docker'
 import { durationMax, parseDuration } from './duration'
 
 /** The user's description of how an image behaves, for an image that Kubarium doesn't simulate. */
@@ -153,4 +155,5 @@ export const buildChecks: Checks = {
   ...nameChecks,
   dockerfile: shortText,
   files: optional(contextFiles),
+  docker: optional(dockerBuild),
 }

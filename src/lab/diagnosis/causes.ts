@@ -333,6 +333,14 @@ interface ProbeFigures extends In {
 
 const containerCauses = {
   image: ({ image, problem }: { image: string; problem: PullProblem }) => pullTexts[problem](image),
+  localImage: ({ image, advice }: { image: string; advice: string }) => [
+    'image not on node',
+    `${image} is on your computer, but not on the node. ${advice}`,
+  ],
+  alwaysPulls: ({ image }: { image: string }) => [
+    'image not in registry',
+    `${image} is on the node, but imagePullPolicy Always, the default for :latest, needs it in a registry. Set IfNotPresent.`,
+  ],
   /** `outage` is a clause such as `its registry is down`. */
   registry: ({ image, outage }: { image: string; outage: string }) => [
     'pull fails',

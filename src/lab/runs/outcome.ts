@@ -35,7 +35,7 @@ export interface FinalState {
   readonly failed: readonly string[]
   readonly pending: Pending
   /**
-   * The run's commands that set up machines, images and traffic. Undefined unless the `lab` program
+   * The run's commands that set up machines, images and traffic. Undefined unless `lab` or `docker`
    * ran one of them, because the inputs then have them all.
    */
   readonly setup?: readonly LabCommand[] | undefined

@@ -106,6 +106,7 @@ const setupCommands: ReadonlySet<string> = new Set([
   'removeWorker',
   'describeImage',
   'loadImage',
+  'setImageTag',
   'addStandIns',
   'addDisks',
   'buildImage',

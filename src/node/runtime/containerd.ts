@@ -91,6 +91,7 @@ export class Containerd implements Process, Cri {
     return hosts.split(hostAliasesHeader)[1] ?? ''
   }
 
+  readonly imageStore = () => this.#images
   readonly #imageFiles = (name: string) => this.#images.manifest(name)?.image.files()
 
   constructor(env: ProcessEnv, options: ContainerdOptions) {

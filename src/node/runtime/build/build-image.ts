@@ -1,3 +1,4 @@
+import type { DockerBuild } from '../../../lab/commands/docker'
 import {
   type DockerfileError,
   type Instruction,
@@ -5,10 +6,10 @@ import {
 } from '../../../lab/commands/dockerfile'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
-import { bytesOf } from '../../../std/bytes'
+import { bytesOf, textOf } from '../../../std/bytes'
 import { treeOf } from '../../../userland/files/build'
 import { FileSystem } from '../../../userland/files/file-system'
-import { type Directory, type FileNode, newFile } from '../../../userland/files/node'
+import { type Directory, type FileNode, newDirectory, newFile } from '../../../userland/files/node'
 import { FileTree } from '../../../userland/files/tree'
 import { scratch } from '../../../userland/images/bases/base'
 import { type Image, isPartial } from '../../../userland/images/image'
@@ -27,6 +28,8 @@ export interface BuildRequest {
   readonly dockerfile: string
   /** The build context: the contents of the files next to the Dockerfile, by name. */
   readonly files: { readonly [name: string]: string }
+  /** Undefined unless `docker build` runs the build. Its context replaces `files`. */
+  readonly docker?: DockerBuild | undefined
   /** Resolves an image name in FROM or `COPY --from`. */
   readonly resolve: (image: string) => ImageResolution
 }
@@ -37,6 +40,7 @@ export type BuildResult =
       readonly image: Image
       readonly addedBytes: number
       readonly notes: readonly BuildNote[]
+      readonly copied: readonly string[]
     }
   | { readonly ok: false; readonly fault: DockerfileError }
 
@@ -55,6 +59,7 @@ export function* buildImage(env: ProcessEnv, request: BuildRequest): Task<BuildR
   if (!parsed.ok) return parsed
   const build = new Build(env, request)
   for (const instruction of parsed.instructions) {
+    if (instruction.name === 'FROM' && build.isAtTarget) break
     let text: string | undefined
     try {
       text = yield* build.execute(instruction)
@@ -73,10 +78,19 @@ class Build {
   readonly #notes: BuildNote[] = []
   /** The values of the ARG instructions before the first FROM. */
   readonly #arguments = new Map<string, string>()
+  readonly #buildArgs: ReadonlyMap<string, string>
+  readonly #copied: string[] = []
 
   constructor(env: ProcessEnv, request: BuildRequest) {
     this.#env = env
     this.#request = request
+    this.#buildArgs = new Map(request.docker?.buildArgs.map((arg) => [arg.name, textOf(arg.value)]))
+  }
+
+  /** Whether the stage that `--target` names has begun. */
+  get isAtTarget(): boolean {
+    const target = this.#request.docker?.target
+    return target !== undefined && this.#stageNamed(target) !== undefined
   }
 
   /** Executes one Dockerfile instruction. Returns an error message, or undefined on success. */
@@ -86,7 +100,8 @@ class Build {
     const stage = this.#stages.at(-1)
     if (!stage) {
       const [, argument = '', value = ''] = /^([^=\s]+)(?:=(.*))?$/.exec(text) ?? []
-      this.#arguments.set(argument, splitDockerfileWords(value, this.#arguments).join(' '))
+      const defaultValue = splitDockerfileWords(value, this.#arguments).join(' ')
+      this.#arguments.set(argument, this.#buildArgs.get(argument) ?? defaultValue)
       return undefined
     }
     if (name === 'COPY' || name === 'ADD') return this.#copy(stage, instruction)
@@ -111,6 +126,7 @@ class Build {
     if (typeof base === 'string') return base
     const stage = new BuildStage(name, base, this.#arguments)
     for (const tool of parent?.unknownTools ?? []) stage.unknownTools.add(tool)
+    stage.buildArgs = this.#buildArgs
     stage.addedBytes = parent?.addedBytes ?? 0
     this.#stages.push(stage)
     return undefined
@@ -158,8 +174,11 @@ class Build {
       const note = `${assumed.join(', ')} is only assumed, because ${tools} isn't simulated.`
       this.#notes.push({ line: instruction.line, text: note })
     }
+    if (from === undefined) this.#copied.push(...words)
     if (missing.length === 0) return undefined
     const names = missing.join(', ')
+    if (from === undefined && this.#request.docker)
+      return `${name} can't find ${names} in the build context. Check the path and .dockerignore.`
     return from === undefined
       ? `${name} can't find ${names}. Open each file in a tab with that name.`
       : `${name} can't find ${names} in ${from}. Check the path.`
@@ -170,6 +189,14 @@ class Build {
    * the build context.
    */
   #contextSource(stage: BuildStage, documents: Instruction['documents']): CopySource {
+    const { docker } = this.#request
+    if (docker && documents.length === 0) {
+      const nodes = docker.context.map(({ path, mode, content }) => [
+        path,
+        content === undefined ? newDirectory({ mode }) : newFile(content, { mode }),
+      ])
+      return { files: treeOf(Object.fromEntries(nodes)) }
+    }
     const inline: [string, string][] = documents.map(({ name, text, isRaw }) => [
       name,
       isRaw ? text : expandVariables(text, stage.variables),
@@ -189,13 +216,16 @@ class Build {
   finish(line: number): BuildResult {
     const stage = this.#stages.at(-1)
     if (!stage) return { ok: false, fault: { line: 1, text: 'A Dockerfile begins with FROM.' } }
+    const target = this.#request.docker?.target
+    if (target && !this.isAtTarget)
+      return { ok: false, fault: { line, text: `target stage "${target}" could not be found` } }
     const isGuess = stage.image.guess === true || stage.unknownTools.size > 0
     const image: Image = { ...stage.image, built: true, ...(isGuess ? { guess: true } : {}) }
     const { addedBytes } = stage
     const startError = checkStart(image)
     if (startError)
       this.#notes.push({ line, text: `A container of this image can't start: ${startError}` })
-    return { ok: true, image, addedBytes, notes: this.#notes }
+    return { ok: true, image, addedBytes, notes: this.#notes, copied: this.#copied }
   }
 }
 

@@ -60,7 +60,8 @@ export const instructions: { readonly [name: string]: InstructionHandler } = {
   ARG(stage, { text }) {
     for (const word of splitDockerfileWords(text, stage.variables)) {
       const [, name = '', value] = /^([^=]+)(?:=([\s\S]*))?$/.exec(word) ?? []
-      stage.arguments.set(name, value ?? stage.globalArguments.get(name) ?? '')
+      const given = stage.buildArgs.get(name) ?? value
+      stage.arguments.set(name, given ?? stage.globalArguments.get(name) ?? '')
     }
     return undefined
   },

@@ -25,6 +25,8 @@ export class BuildStage {
    * The ARG values from before the first FROM. An ARG of the same name in the stage imports one.
    */
   readonly globalArguments: ReadonlyMap<string, string>
+  /** The values of `--build-arg`, which replace the defaults of ARG. */
+  buildArgs: ReadonlyMap<string, string> = new Map()
   shell: readonly string[] = ['/bin/sh', '-c']
   /** The bytes that the build has added to the base image. */
   addedBytes = 0

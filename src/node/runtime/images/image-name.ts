@@ -46,6 +46,8 @@ export function fullImageName(name: ImageName): string {
   return repositoryOf(name) + tag + digest
 }
 
+export const fullNameOf = (image: string): string => fullImageName(parseImageName(image))
+
 /**
  * Returns a fake but stable `sha256:` digest: the same string always gives the same 64 hex digits.
  */

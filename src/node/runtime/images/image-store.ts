@@ -5,7 +5,7 @@ import { isUserKnown } from '../../../userland/images/image'
 import type { ContainerConfig, CriResult, ImageStatus, SandboxConfig } from '../cri'
 import { imageLayers } from '../resources/container-disk'
 import type { RuntimeKind } from '../runtime-kind'
-import { fullImageName, type ImageName, parseImageName } from './image-name'
+import { fullImageName, fullNameOf, type ImageName, parseImageName } from './image-name'
 import {
   type ImageManifest,
   type ImageResolution,
@@ -50,8 +50,25 @@ export class ImageStore {
     this.#env = env
     this.#userImages = userImages
     for (const record of env.disk.read(imagesFile) ?? []) {
-      for (const name of (record as ImageStatus).names) this.#add(name)
+      const { names, id } = record as ImageStatus
+      for (const name of names) this.#add(name, userImages.docker.versions.get(id))
     }
+  }
+
+  /** The images that were pulled or loaded, by full name. */
+  get manifests(): ReadonlyMap<string, ImageManifest> {
+    return this.#byName
+  }
+
+  /** Whether the user's computer has an image of this name. */
+  isInDocker(name: string): boolean {
+    return this.#userImages.docker.local.has(fullNameOf(name))
+  }
+
+  /** Stores an image, in place of an earlier one with that name. */
+  put(fullName: string, manifest: ImageManifest): void {
+    this.#add(fullName, manifest)
+    this.#save()
   }
 
   /** Adds the images that are preinstalled on the machine. Called on every start of the runtime. */
@@ -134,9 +151,8 @@ export class ImageStore {
       duration,
       () => {
         const name = fullImageName(parsed)
-        const manifest = this.#add(name)
-        this.#save()
-        if (manifest) result.resolve({ ok: true, value: statusOf(name, manifest) })
+        this.put(name, resolution.manifest)
+        result.resolve({ ok: true, value: statusOf(name, resolution.manifest) })
       },
       'image.pull',
     )
@@ -161,12 +177,12 @@ export class ImageStore {
     return Math.round(seconds * 1_000_000)
   }
 
-  #add(fullName: string): ImageManifest | undefined {
-    const resolution = this.#userImages.resolve(parseImageName(fullName))
-    if (!resolution.ok) return undefined
-    this.#byName.set(fullName, resolution.manifest)
+  #add(fullName: string, manifest = this.#userImages.find(fullName, undefined)): void {
+    const found = manifest
+      ? ({ ok: true, manifest } as const)
+      : this.#userImages.resolvePublic(parseImageName(fullName))
+    if (found.ok) this.#byName.set(fullName, found.manifest)
     this.#statuses = undefined
-    return resolution.manifest
   }
 
   #save(): void {

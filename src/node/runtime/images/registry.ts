@@ -13,6 +13,8 @@ export interface ImageManifest {
   readonly id: string
   readonly sizeBytes: number
   readonly layers: readonly { readonly digest: string; readonly bytes: number }[]
+  /** Counts the user's builds from 1. Undefined for any other image. */
+  readonly buildNumber?: number
 }
 
 /** Why an image cannot be pulled from a registry. Each runtime formats this as its own message. */
@@ -40,11 +42,6 @@ export type ImageResolution =
  * the others, the image catalog decides what exists.
  */
 export function resolveImage(name: ImageName, userland: () => Userland): ImageResolution {
-  const full = fullImageName(name)
-  const fail = (why: string, kind: PullFailure['kind']): ImageResolution => ({
-    ok: false,
-    failure: { kind, why },
-  })
   const { host } = name
   if (host.startsWith('localhost') || host.startsWith('127.')) {
     const port = host.includes(':') ? '' : ':443'
@@ -58,9 +55,14 @@ export function resolveImage(name: ImageName, userland: () => Userland): ImageRe
   if (release) return { ok: true, manifest: manifestOf(name, release) }
   const found = userland().findImage(repository, name.tag)
   if (found.ok) return { ok: true, manifest: manifestOf(name, found.image) }
+  return missingImage(name, found.missing)
+}
+
+export function missingImage(name: ImageName, missing: 'repository' | 'tag'): ImageResolution {
   // Docker Hub returns the same error for a private repository as for one that doesn't exist.
-  if (found.missing === 'repository' && host === 'docker.io') return fail(denied, 'denied')
-  return fail(`${full}: not found`, 'absent')
+  if (missing === 'repository' && name.host === 'docker.io')
+    return { ok: false, failure: { kind: 'denied', why: denied } }
+  return { ok: false, failure: { kind: 'absent', why: `${fullImageName(name)}: not found` } }
 }
 
 /** Returns the manifest of an image under a name. Images with the same base share that layer. */

@@ -7,6 +7,7 @@ import {
 } from '../../../userland/images/servers/described'
 import { describedProgramName } from '../../../userland/images/servers/guessed-service'
 import type { Userland } from '../userland'
+import { DockerImages } from './docker-images'
 import { digestOf, fullImageName, type ImageName, parseImageName, repositoryOf } from './image-name'
 import { type ImageManifest, type ImageResolution, manifestOf, resolveImage } from './registry'
 import { StandInTable } from './stand-ins'
@@ -28,11 +29,12 @@ interface Description {
 
 /**
  * The images that the user has built or described. They are in the registry and on every machine at
- * once, as after `kind load docker-image`, so they work with `imagePullPolicy: Never`. The user can
+ * once, except for those of `docker`, so they work with `imagePullPolicy: Never`. The user can
  * also describe the behavior of an existing image whose program is only guessed.
  */
 export class UserImages {
   readonly standIns: StandInTable
+  readonly docker = new DockerImages()
   readonly #images = new Map<string, ImageManifest>()
   readonly #descriptions = new Map<string, Description>()
   /** The number of builds so far, which gives each built image a unique digest. */
@@ -53,11 +55,13 @@ export class UserImages {
     }
   }
 
-  /** Puts an image on every machine: the registry's, or else one whose behavior is guessed. */
+  /** Puts an image on every machine: Docker's, the registry's, or else one whose behavior is guessed. */
   load(image: string): void {
     const name = parseImageName(image)
     const found = this.resolve(name)
-    this.#images.set(fullImageName(name), found.ok ? found.manifest : guessedManifest(name))
+    const full = fullImageName(name)
+    const local = this.docker.local.get(full)
+    this.#images.set(full, local ?? (found.ok ? found.manifest : guessedManifest(name)))
   }
 
   /**
@@ -89,13 +93,18 @@ export class UserImages {
   add(names: readonly string[], image: Image, addedBytes: number): void {
     for (const name of names.map(parseImageName)) {
       const full = fullImageName(name)
-      const sizeBytes = image.sizeBytes + addedBytes
-      const digest = digestOf(`${full} ${++this.#buildCount}`)
-      const named = { ...image, repository: repositoryOf(name), sizeBytes }
-      const manifest = manifestOf({ ...name, digest }, named)
-      this.#images.set(full, manifest)
+      this.#images.set(full, this.newManifest(name, image, addedBytes))
       this.#descriptions.delete(full)
     }
+  }
+
+  /** Creates the manifest of a built image, with a new digest. */
+  newManifest(name: ImageName, image: Image, addedBytes: number): ImageManifest {
+    const buildNumber = ++this.#buildCount
+    const sizeBytes = image.sizeBytes + addedBytes
+    const digest = digestOf(`${fullImageName(name)} ${buildNumber}`)
+    const named = { ...image, repository: repositoryOf(name), sizeBytes }
+    return { ...manifestOf({ ...name, digest }, named), buildNumber }
   }
 
   /**
@@ -103,8 +112,16 @@ export class UserImages {
    * registries, and then in the registries of a copied cluster.
    */
   resolve(name: ImageName): ImageResolution {
-    const manifest = this.#images.get(fullImageName(name))
+    const full = fullImageName(name)
+    const pushed = this.docker.pushed.get(name.digest ? fullImageName({ ...name, tag: '' }) : full)
+    const manifest = laterBuild(this.#images.get(full), pushed)
     if (manifest) return { ok: true, manifest }
+    const found = this.resolvePublic(name)
+    return this.#descriptions.has(full) ? found : this.docker.correctGuess(name, found)
+  }
+
+  /** Like `resolve`, but ignores the user's images. */
+  resolvePublic(name: ImageName): ImageResolution {
     const exists = this.standIns.exists(name)
     if (exists === false) {
       return { ok: false, failure: { kind: 'absent', why: `${fullImageName(name)}: not found` } }
@@ -122,10 +139,16 @@ export class UserImages {
    * with the user's description applied. Undefined if it has neither.
    */
   find(fullName: string, pulled: ImageManifest | undefined): ImageManifest | undefined {
-    const manifest = this.#images.get(fullName) ?? pulled
+    const manifest = laterBuild(this.#images.get(fullName), pulled)
     const description = this.#descriptions.get(fullName)
     return manifest && description ? withProgram(manifest, description) : manifest
   }
+}
+
+/** Returns the image that is everywhere, unless the other one was built after it. */
+function laterBuild(everywhere: ImageManifest | undefined, other: ImageManifest | undefined) {
+  const isOtherLater = (other?.buildNumber ?? 0) > (everywhere?.buildNumber ?? 0)
+  return isOtherLater ? other : (everywhere ?? other)
 }
 
 const guessedManifest = (name: ImageName): ImageManifest =>

@@ -1,0 +1,93 @@
+// What the commands of `docker`, `minikube image` and `kind load` share.
+import { isImageReference } from '../../../api/machinery/image-reference'
+import { dockerPlace, type ImagePlace, type ImageTag } from '../../../lab/commands/docker'
+import type { ImageManifest } from '../../../node/runtime/images/registry'
+import type { Task } from '../../../sim/task'
+import { bytesOf } from '../../../std/bytes'
+import type { Flags } from '../../../std/pflag/flags'
+import { reportUnsimulated } from '../../../userland/shell/options'
+import type { Process } from '../../../userland/shell/process'
+import { type Command, type CommandTable, commandTree } from '../../cobra/command'
+import { type Cli, parseCommandLine } from '../../cobra/dispatch'
+import { CliFailure, exitCodeOf } from '../../cobra/failure'
+import { missingSubcommand } from '../missing-programs'
+import type { DockerHost } from './host'
+
+export interface DockerCall {
+  readonly host: DockerHost
+  readonly process: Process
+  readonly flags: Flags
+}
+
+interface ImageTool {
+  readonly usage: string
+  readonly commands: CommandTable<DockerCall>
+  /** The flags that are accepted with a notice, separated by spaces. */
+  readonly unsimulatedFlags?: string
+  /** Returns what to use instead of another subcommand. Undefined refers to the help. */
+  adviceFor?(word: string): string | undefined
+}
+
+/** Creates a program whose `args` are the words after `name`. */
+export function imageTool(name: string, tool: ImageTool) {
+  const cli: Cli<Command<DockerCall>> = {
+    root: commandTree(name, tool.commands),
+    globalFlags: [],
+    describeUnknownCommand(word, { path }) {
+      const advice = tool.adviceFor?.(word) ?? `Run "${name} --help" for the commands that work.`
+      throw missingSubcommand(`${path} ${word}`, advice)
+    },
+    describeFlagError: ({ message, unknownFlag }) =>
+      unknownFlag ? `unknown flag, or Kubarium doesn't simulate it: ${unknownFlag}` : message,
+  }
+  function* run(host: DockerHost, process: Process, args: readonly string[]): Task<unknown> {
+    const { command, flags } = yield* parseCommandLine(cli, args, process.errors)
+    if (flags.is('help') || !command.run) return yield* process.print(tool.usage)
+    const ignored = tool.unsimulatedFlags?.split(' ').filter((flag) => flags.has(flag)) ?? []
+    yield* reportUnsimulated(
+      process,
+      ignored.map((flag) => `--${flag}`),
+    )
+    return yield* command.run({ host, process, flags })
+  }
+  return (host: DockerHost, process: Process, args: readonly string[]): Task<number> =>
+    exitCodeOf(run(host, process, args), ({ message }) => printStatus(process, message))
+}
+
+export const printStatus = (process: Process, line: string): Task<unknown> =>
+  process.errors.write(bytesOf(`${line}\n`))
+
+export const daemonUrl = (ip: string): string => `tcp://${ip}:2376`
+
+/** Returns the daemon that `DOCKER_HOST` selects, with its images. */
+export function daemonOf({ host, process }: DockerCall) {
+  const url = process.variables.get('DOCKER_HOST') || 'unix:'
+  const node = host.nodes().find(({ ip }) => daemonUrl(ip) === url)
+  const place: ImagePlace | undefined = url.startsWith('unix:') ? dockerPlace : node?.id
+  const images = place && host.list(place)
+  if (place && images) return { place, images }
+  throw new CliFailure(
+    `Cannot connect to the Docker daemon at ${url}. Is the docker daemon running?`,
+  )
+}
+
+export function setTag({ host }: DockerCall, tag: ImageTag): void {
+  const error = host.setTag(tag)
+  if (error) throw new CliFailure(`Error: ${error}`)
+}
+
+/** Returns the operands: `count` of them, or by default at least one. */
+export function operandsOf({ flags: { operands } }: DockerCall, command: string, count?: number) {
+  if (count ? operands.length === count : operands.length > 0) return operands
+  const wanted = `${count ?? 'at least 1'} argument${count === 2 ? 's' : ''}`
+  throw new CliFailure(`${command.split(' ')[0]}: '${command}' requires ${wanted}`)
+}
+
+/** Throws, with `prefix` before the reason, unless `image` is a valid reference. */
+export function checkReference(image: string, prefix = ''): void {
+  if (isImageReference(image)) return
+  const detail = isImageReference(image.toLowerCase()) ? ': repository name must be lowercase' : ''
+  throw new CliFailure(`${prefix}invalid reference format${detail}`)
+}
+
+export const digestIn = ({ id }: ImageManifest): string => id.slice(id.indexOf('@') + 1)

@@ -1,0 +1,99 @@
+// A stand-in for Docker's commands that build and publish images. It runs no containers.
+import type { Task } from '../../../sim/task'
+import { defineFlags } from '../../../std/pflag/flags'
+import { build } from './build'
+import { type DockerCall, daemonOf, imageTool, operandsOf, printStatus } from './call'
+import { list, pull, push, remove, tag } from './images'
+
+const usage = `This is Kubarium's stand-in for Docker. It builds images, and runs no containers.
+
+  docker build -t NAME DIRECTORY   Build an image, also with -f, --build-arg and --target
+  docker tag IMAGE NAME            Give an image another name
+  docker push USER/NAME            Publish an image in the simulated registry, for the nodes
+  docker pull NAME                 Get an image from its registry
+  docker images                    List the images on this computer
+  docker rmi IMAGE                 Remove an image from this computer
+`
+
+const buildCommand = {
+  run: buildAndPush,
+  flags: defineFlags({
+    array: 'build-arg cache-from label t|tag',
+    bool: 'force-rm load no-cache pull push q|quiet rm',
+    string: 'f|file network platform progress provenance target',
+  }),
+}
+const transferFlags = defineFlags({ bool: 'q|quiet', string: 'platform' })
+const listCommand = {
+  run: list,
+  flags: defineFlags({ bool: 'a|all digests no-trunc q|quiet', string: 'f|filter format' }),
+}
+const removeCommand = { run: remove, flags: defineFlags({ bool: 'f|force' }) }
+const imageCommands = {
+  build: buildCommand,
+  pull: { run: pull, flags: transferFlags },
+  push: {
+    run: (call: DockerCall) => push(call, operandsOf(call, 'docker push', 1)[0]!),
+    flags: transferFlags,
+  },
+  tag: { run: tag },
+}
+
+export const docker = imageTool('docker', {
+  usage,
+  commands: {
+    '': {
+      run: (call) => (call.flags.is('version') ? version(call) : call.process.print(usage)),
+      flags: defineFlags({ bool: 'v|version' }),
+    },
+    ...imageCommands,
+    ...Object.fromEntries(
+      Object.entries(imageCommands).map(([name, one]) => [`image ${name}`, one]),
+    ),
+    'builder build': buildCommand,
+    'buildx build': buildCommand,
+    'image ls': { ...listCommand, aliases: ['list'] },
+    'image rm': { ...removeCommand, aliases: ['remove'] },
+    images: listCommand,
+    login: {
+      run: login,
+      flags: defineFlags({ bool: 'password-stdin', string: 'p|password u|username' }),
+    },
+    logout: { run: ({ process }) => process.print('No credentials are stored here.\n') },
+    rmi: removeCommand,
+    version: { run: version, flags: defineFlags({ string: 'f|format' }) },
+  },
+  unsimulatedFlags:
+    'cache-from digests filter format label network no-trunc platform progress provenance pull',
+  adviceFor(word) {
+    if (word === 'compose') return 'Write a Deployment and a Service for each of its services.'
+    return /^(container|create|exec|kill|logs|ps|rm|run|start|stop)$/.test(word)
+      ? 'Start a container with "kubectl run", and manage it with kubectl.'
+      : undefined
+  },
+})
+
+function* buildAndPush(call: DockerCall): Task<void> {
+  const { flags } = call
+  yield* build(call, {
+    directory: operandsOf(call, 'docker buildx build', 1)[0]!,
+    place: daemonOf(call).place,
+    file: flags.text('file'),
+    buildArgs: flags.list('build-arg'),
+    target: flags.text('target'),
+    isQuiet: flags.is('quiet'),
+  })
+  if (flags.is('push')) for (const image of flags.list('tag')) yield* push(call, image)
+}
+
+/** Reads no password, because a run stores everything that is typed. */
+function* login({ process }: DockerCall): Task<void> {
+  const warning =
+    "The simulated registries need no password. Don't type a real one, because a shared run includes it."
+  yield* printStatus(process, warning)
+  yield* process.print('Login Succeeded\n')
+}
+
+function version({ process }: DockerCall): Task<void> {
+  return process.print("Docker version: none, this is Kubarium's stand-in\n")
+}
