@@ -26,11 +26,36 @@ app.get('/', (req, res) => res.send('Hello from Express'))
 app.listen(3000)
 `
 
+const go = {
+  'go.mod': 'module example.com/greeter',
+  'main.go': `package main
+func health(w http.ResponseWriter, r *http.Request) { w.Write([]byte("ok")) }
+func greet(w http.ResponseWriter, r *http.Request) { fmt.Fprintln(w, "Hello from Go") }
+func main() {
+  http.HandleFunc("/healthz", health)
+  http.HandleFunc("/", greet)
+  http.ListenAndServe(":8090", nil)
+}`,
+}
+const goBuilds = Object.entries({
+  'go run': 'CMD go run .',
+  'go install': 'RUN go install ./...\nCMD ["greeter"]',
+  'go build': 'RUN go build main.go\nCMD ["./main"]',
+  'Go from a build stage': `RUN CGO_ENABLED=0 go build -ldflags "-s -w" -o out/web .
+FROM scratch
+COPY --from=0 /app/out/web /server
+ENTRYPOINT ["/server"]`,
+}).map(([name, end]) => {
+  const dockerfile = `FROM golang:1.24\nWORKDIR /app\nCOPY . .\n${end}`
+  return [name, dockerfile, go, 8090, 'Hello from Go\n'] as const
+})
+
 /**
  * Typical first Dockerfiles, each with its files, the port that its server listens on, and the
  * expected response.
  */
 const examples: readonly (readonly [string, string, Files, number, string])[] = [
+  ...goBuilds,
   [
     'a page in nginx',
     `FROM nginx:1.27-alpine

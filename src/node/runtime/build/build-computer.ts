@@ -6,6 +6,7 @@ import { FileSystem } from '../../../userland/files/file-system'
 import { makePath } from '../../../userland/files/make-path'
 import { newProgram } from '../../../userland/files/node'
 import type { FileTree } from '../../../userland/files/tree'
+import { absolute } from '../../../userland/files/walk'
 import type { Image } from '../../../userland/images/image'
 import { describedProgramName } from '../../../userland/images/servers/guessed-service'
 import { Connection } from '../../../userland/net/connection'
@@ -110,8 +111,8 @@ export class BuildComputer implements Computer {
     const name = args[0]?.split('/').at(-1) ?? ''
     this.unknownTools.add(name)
     const output = args[args.indexOf('-o') + 1]
-    if (args.includes('-o') && output) {
-      const path = makePath(files, output, true)
+    if (args.includes('-o') && output && !output.endsWith('/')) {
+      const path = makePath(files, absolute(files.cwd, output), true)
       files.write(path, newProgram('guess').content)
       files.changeMode(path, 0o755)
     }

@@ -1,6 +1,7 @@
 import type { Directory } from '../../../userland/files/node'
 import type { User } from '../../../userland/files/user'
 import type { Image } from '../../../userland/images/image'
+import { goServer, goServerName } from '../../../userland/images/languages/go'
 import { guess } from '../../../userland/images/servers/guess'
 import { resolveContainerUser } from '../container-user'
 import { emptyConfig } from './build-computer'
@@ -39,7 +40,7 @@ export class BuildStage {
 
   constructor(name: string | undefined, base: Image, globalArguments: ReadonlyMap<string, string>) {
     this.name = name
-    this.image = { ...base, programs: { ...base.programs, guess } }
+    this.image = { ...base, programs: { ...base.programs, guess, [goServerName]: goServer } }
     this.globalArguments = globalArguments
   }
 

@@ -1,6 +1,8 @@
-import { newLink, newProgram } from '../../files/node'
+import { newDirectory, newLink, newProgram } from '../../files/node'
+import { defaultPath } from '../../shell/execute'
 import { programsIn } from '../bases/base'
 import { baseOf, type ImageContents, type ImageTag, image, images } from '../define'
+import { goServer, goServerName, goTool } from '../languages/go'
 import { interpreter } from '../languages/interpreter'
 import { packageManager } from '../languages/npm'
 import { perlOf } from '../languages/perl'
@@ -151,6 +153,18 @@ function compiler(
   }
 }
 
+function golang(tag: ImageTag): ImageContents {
+  const version = `go version go${tag.version} linux/amd64\n`
+  const { files, programs, ...contents } = compiler('go', 'go gofmt', ['bash'], () => version)(tag)
+  return {
+    ...contents,
+    files: { ...files, go: newDirectory({ mode: 0o1777 }) },
+    programs: { ...programs, go: goTool(versionOnlyTool(version, true)), [goServerName]: goServer },
+    workingDir: '/go',
+    variables: { GOPATH: '/go', PATH: `/go/bin:${defaultPath}` },
+  }
+}
+
 const java = compiler(
   'java',
   'java javac jshell jar',
@@ -165,11 +179,7 @@ export const languageImages = [
   image('ruby', 340, ruby),
   image('perl', 330, perl),
   image('registry.k8s.io/e2e-test-images/perl', 330, perl, { version: '5.26.3' }),
-  image(
-    'golang',
-    300,
-    compiler('go', 'go gofmt', ['bash'], ({ version }) => `go version go${version} linux/amd64\n`),
-  ),
+  image('golang', 300, golang),
   image(
     'rust',
     500,

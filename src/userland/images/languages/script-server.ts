@@ -12,16 +12,14 @@ const portPatterns = [
   /\blisten\(\s*(?:PORT|port)/,
   /\bport\s*[=:]\s*(?:\w+(?:\.\w+)*\s*\|\|\s*)?(\d{2,5})/i,
   /HTTPServer\(\(['"][^'"]*['"],\s*(\d+)/,
-  /ListenAndServe\(\s*["'`][^"'`]*:(\d+)/,
 ]
 /** Matches the literal address in a call that starts a server. */
 const addressPattern =
-  /(?:\.listen\(\s*\w+,|\.run\([^()]*\bhost\s*=|HTTPServer\(\(|ListenAndServe\()\s*['"`]([^'"`]*)/g
+  /(?:\.listen\(\s*\w+,|\.run\([^()]*\bhost\s*=|HTTPServer\(\()\s*['"`]([^'"`]*)/g
 const responsePatterns = [
   /\bres(?:ponse)?\.(?:end|send|write)\(\s*(['"`])([\s\S]*?)\1/,
   /wfile\.write\(\s*b(['"])([\s\S]*?)\1/,
   /\breturn\s+f?(['"])([\s\S]*?)\1/,
-  /Fprint(?:f|ln)?\(\w+,\s*(["`])([\s\S]*?)\1/,
 ]
 /** Matches source code that responds with an object as JSON. */
 const jsonResponsePattern =
@@ -42,12 +40,21 @@ export function* serveScript(process: Process, code: string, explicitPort = 0): 
   const body = text
     .replace(/\\n/g, '\n')
     .replace(/\$\{[^}]*hostname[^}]*\}|\{[^}]*hostname[^}]*\}/gi, hostname)
-  yield* simulateStartup(process, 20, 300)
-  const server = new Server(process)
   // A server such as gunicorn imports the script, and so skips the script's own call.
   const isLoopbackOnly = explicitPort
     ? bindsLoopback(process, port)
     : isLoopbackList([...code.matchAll(addressPattern)].map(([, address]) => address).join())
+  return yield* serveResponse(process, code, { port, body, isLoopbackOnly })
+}
+
+/** Serves the response that was found in a program's source code. */
+export function* serveResponse(
+  process: Process,
+  code: string,
+  { port, body, isLoopbackOnly }: { port: number; body: string; isLoopbackOnly: boolean },
+): Task<number> {
+  yield* simulateStartup(process, 20, 300)
+  const server = new Server(process)
   const headers = { 'Content-Type': contentTypeOf(code, body) }
   const http = () => textResponse(body, 200, headers)
   if (!server.listenWithCalls(port, { name: 'script', isLoopbackOnly, http })) {
