@@ -25,7 +25,6 @@ import { Logger } from '../in-cluster/logger'
 import type { Options } from './options'
 import type { Batch } from './storage'
 
-const path = '/metrics/resource'
 const deadlineExceeded = 'context deadline exceeded'
 
 /** Returns Go's error text for a connection that failed. */
@@ -41,17 +40,22 @@ export class Scraper {
   readonly #context: PodProgramContext
   readonly #options: Options
   readonly #log: Logger
+  readonly #path: string
 
   constructor(env: ProcessEnv, context: PodProgramContext, options: Options) {
     this.#env = env
     this.#context = context
     this.#options = options
+    // The manifests before v0.6 allow only `nodes/stats`.
+    const usesSummary = /:v?0\.[0-5]\./.test(context.container.image)
+    this.#path = usesSummary ? '/stats/summary' : '/metrics/resource'
     this.#log = new Logger(env, context, 'scraper.go')
   }
 
   /** Scrapes all nodes in parallel, and returns when the last has responded or timed out. */
   *scrape(nodes: readonly Node[]): Task<Batch> {
     const token = serviceAccountToken(this.#context)
+    const path = this.#path
     const request: KubeletRequest = { method: 'GET', path, query: {}, token, acceptsStats: true }
     const pending = nodes.map((node) => this.#env.spawn(this.#fetch(node, request)))
     const batch = new Map<string, NodeStats>()
@@ -83,7 +87,7 @@ export class Scraper {
     const port = statusPort || this.#options.kubeletPort
     const response = yield* this.#send(host, port, request)
     if (typeof response === 'string') {
-      return `Get ${goQuote(`https://${withPort(host, port)}${path}`)}: ${response}`
+      return `Get ${goQuote(`https://${withPort(host, port)}${this.#path}`)}: ${response}`
     }
     const statusLine = `${response.status} ${reasonPhrases[response.status]}`
     return response.stats ?? `request failed, status: ${goQuote(statusLine)}`
@@ -120,7 +124,7 @@ export class Scraper {
   *#verifyKubelet(host: string, ip: string): Task<string | undefined> {
     const { network, files } = this.#context
     const { kubeletCaFile, kubeletTimeout } = this.#options
-    const hello = { method: 'HEAD', path, headers: {}, body: '', tls: host }
+    const hello = { method: 'HEAD', path: this.#path, headers: {}, body: '', tls: host }
     const result = yield* wait(network.http(ip, kubeletPort, hello, kubeletTimeout))
     if (!result.ok) return describeFailure(result.fault, withPort(ip, kubeletPort))
     const { certificate, tlsAlert } = result.value

@@ -2,6 +2,7 @@
 
 import type { Task } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
+import { editDistance } from '../../std/edit-distance'
 import { goQuote } from '../../std/go-text'
 import { defineFlags, type Flag, type Flags, impliedValueOf } from '../../std/pflag/flags'
 import { type FlagError, parseFlagSet } from '../../std/pflag/parse'
@@ -35,6 +36,7 @@ export interface FoundCommand<C> {
   readonly firstOperand?: string
 }
 
+const suggestionDistanceMax = 2
 const helpFlags = defineFlags({ bool: 'h|help' })
 
 /**
@@ -107,26 +109,9 @@ export const isSpellingOf = ({ name, short }: Flag, arg: string): boolean =>
 /** Returns cobra's message for a word that is none of the root's commands, with similar names. */
 export function unknownCommandMessage(root: Command<never>, word: string): string {
   const similar = (root.commands ?? []).filter(
-    ({ name }) => name.startsWith(word) || isSimilar(name, word),
+    ({ name }) => name.startsWith(word) || editDistance(name, word) <= suggestionDistanceMax,
   )
   const suggestions = similar.map(({ name }) => `\t${name}\n`).join('')
   const hint = suggestions ? `\n\nDid you mean this?\n${suggestions}` : ''
   return `unknown command ${goQuote(word)} for "${root.name}"${hint}`
-}
-
-/**
- * Whether the Levenshtein distance between two strings is at most 2, cobra's threshold for
- * suggestions.
- */
-function isSimilar(a: string, b: string): boolean {
-  let row = Array.from({ length: b.length + 1 }, (_, at) => at)
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i]
-    for (let j = 1; j <= b.length; j++) {
-      const substitution = (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1)
-      next.push(Math.min(substitution, (row[j] as number) + 1, (next[j - 1] as number) + 1))
-    }
-    row = next
-  }
-  return (row.at(-1) as number) <= 2
 }

@@ -1,5 +1,8 @@
 // Decides from its manifest whether a container is a stand-in, so that the page needs no catalogue.
+
 import type { Container } from '../../api/generated/core-v1'
+import { currentRepository } from '../../api/machinery/former-images'
+import { splitRegistry } from '../../api/machinery/image-reference'
 import { memoize } from '../../std/memoize'
 import knownImages from './known-images.json'
 
@@ -36,16 +39,17 @@ export function matchesImage(patterns: readonly string[], repository: string): b
 /** The result by repository, because every pod of a workload asks. */
 const isKnown = memoize((repository: string) => matchesImage(knownImages, repository))
 
+const currentName = memoize((repository: string) =>
+  shortRepository(currentRepository(splitRegistry(repository).join('/'))),
+)
+
 /** Whether a repository's guessed calls are all optional. */
 export const isTolerant = (repository: string): boolean =>
   isKnown(repository) && matchesImage(tolerant, repository)
 
 /** Whether a container's main program is unknown, so that it makes the calls that are found for it. */
 export function isStandIn({ image, command = [], args = [] }: Container): boolean {
-  const repository = shortRepository(String(image ?? '')).replace(
-    /^(mirror\.gcr\.io|public\.ecr\.aws\/docker)\/library\//,
-    '',
-  )
+  const repository = currentName(shortRepository(String(image ?? '')))
   const line = [command, args].flat().join(' ').trim()
   if (repository === '' || simulatedCommand.test(line)) return false
   if (matchesImage(runtimes, repository)) return line !== ''

@@ -1,5 +1,6 @@
 // The configuration of a machine's container runtime, like containerd's `config.toml`.
 
+import { currentRepository } from '../../api/machinery/former-images'
 import type { ProcessEnv } from '../../sim/process'
 import type { ProcessProgramFactory, ProcessService } from './component'
 import type { NativePrograms } from './container-options'
@@ -43,7 +44,7 @@ export function nativePrograms(
   image: string,
 ): NativePrograms | undefined {
   const { processPrograms, processServices, podPrograms } = options
-  const repository = repositoryOf(parseImageName(image))
+  const repository = currentRepository(repositoryOf(parseImageName(image)))
   const mayBeProcess =
     (pod.hostNetwork && pod.namespace === 'kube-system') || repository.endsWith('/kube-scheduler')
   const processProgram = mayBeProcess ? processPrograms?.[repository] : undefined

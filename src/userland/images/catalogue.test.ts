@@ -38,3 +38,26 @@ it('isNearMiss distinguishes a typo from a different name', () => {
   for (const name of ['nginx', 'nginx2', 'nignxx', 'caddy'])
     expect([name, isNearMiss(name, 'nginx')]).toEqual([name, false])
 })
+
+it.each([
+  [
+    'gcr.io/google_containers/metrics-server-amd64',
+    'registry.k8s.io/metrics-server/metrics-server',
+  ],
+  ['k8s.gcr.io/coredns', 'registry.k8s.io/coredns/coredns'],
+  ['k8s.gcr.io/ingress-nginx/controller', 'registry.k8s.io/ingress-nginx/controller'],
+  ['docker.io/jettech/kube-webhook-certgen', 'registry.k8s.io/ingress-nginx/kube-webhook-certgen'],
+  ['docker.io/metallb/speaker', 'quay.io/metallb/speaker'],
+  ['quay.io/coreos/flannel', 'ghcr.io/flannel-io/flannel'],
+])('finds %s under its current name', (former, repository) => {
+  expect(findImage(former, '')).toMatchObject({ image: { repository } })
+})
+
+it('refuses longer typos, but not the real neighbors of known images', () => {
+  const typos = `registry.k8s.io/kube-schedulerxx registry.k8s.io/kube-apiserver-wrong
+    k8s.gcr.io/kube-shedular registry.k8s.io/etcd123 docker.io/grafana/grafanaaa`.split(/\s+/)
+  const real = `docker.io/bitnami/gitea docker.io/bitnami/postgrest registry.k8s.io/etcd-manager
+    registry.k8s.io/kube-proxy-arm64 registry.k8s.io/ingress-nginx/controller-chroot
+    docker.io/timescale/timescaledb-ha docker.io/luksa/kubia-pet`.split(/\s+/)
+  expect([...typos, ...real].filter((name) => findImage(name, '').ok)).toEqual(real)
+})

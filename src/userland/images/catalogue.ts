@@ -1,5 +1,6 @@
 // The catalogue of built-in images, and the rules that decide which other images exist in a
 // registry.
+import { currentRepository } from '../../api/machinery/former-images'
 import { hasTag, isOfficialImage } from '../../api/machinery/image-tags'
 import { hash32 } from '../../sim/random'
 import { isNamedAbsent } from './absent-names'
@@ -9,7 +10,7 @@ import { nonReleaseImages } from './families/all'
 import { releaseImages } from './families/release'
 import { guessedImage } from './guess'
 import type { Image } from './image'
-import { isNearMiss } from './near-miss'
+import { isMisspelled } from './misspelled'
 
 /** Returns the repositories of all images in the catalogue. */
 export const repositories = (): readonly string[] => catalogue().map(({ repository }) => repository)
@@ -43,13 +44,15 @@ function byRepository(entries: readonly CatalogueEntry[]): ReadonlyMap<string, C
  * 4. Every other image exists, and its behavior is guessed.
  */
 export function findImage(name: string, tag: string): FindImageResult {
-  const repository = canonicalRepository(name)
+  const repository = exactEntries().has(name) ? name : currentRepository(name)
   const officialName = officialRepository.exec(repository)?.[1]
   if (officialName !== undefined && !isOfficialImage(officialName))
     return { ok: false, missing: 'repository' }
   const catalogueEntry =
     exactEntries().get(repository) ??
-    wildcardEntries().find((entry) => repository.startsWith(entry.repository.slice(0, -1)))
+    wildcardEntries().find((entry) =>
+      [name, repository].some((one) => one.startsWith(entry.repository.slice(0, -1))),
+    )
   if (!catalogueEntry && officialName === undefined && isAbsent(repository)) {
     return { ok: false, missing: 'repository' }
   }
@@ -62,19 +65,10 @@ export function findImage(name: string, tag: string): FindImageResult {
   return { ok: true, image: catalogueEntry?.image(tag) ?? getGuessedImage(repository) }
 }
 
-/** Resolves Docker Hub's mirrors, and the older spelling of Google's projects, to one name. */
-function canonicalRepository(repository: string): string {
-  if (exactEntries().has(repository)) return repository
-  return repository
-    .replace(/^(mirror\.gcr\.io|public\.ecr\.aws\/docker)\/library\//, 'docker.io/library/')
-    .replace(/^gcr\.io\/google_samples\//, 'gcr.io/google-samples/')
-    .replace(/^gcr\.io\/google-containers\//, 'gcr.io/google_containers/')
-}
-
 function isAbsent(repository: string): boolean {
   const path = repository.slice(repository.indexOf('/') + 1)
   if (isNamedAbsent(path)) return true
-  return catalogue().some((entry) => isNearMiss(repository, entry.repository))
+  return catalogue().some((entry) => isMisspelled(repository, entry.repository))
 }
 
 /**

@@ -72,9 +72,10 @@ const cadvisorMetrics: Endpoint = (host, env) => {
   return { status: 200, body: formatCadvisorMetrics(host, env.host), contentType: prometheusText }
 }
 
-const summary: Endpoint = (host, env, { query }) => {
+const summary: Endpoint = (host, env, { query, acceptsStats }) => {
   const { cri, options } = host
   if (!cri) return { status: 500, body: 'Internal Error: failed to list pod stats' }
+  if (acceptsStats) return { status: 200, body: '', stats: cri.stats() }
   const pods = new Map(host.pods().map((pod) => [pod.metadata.uid, pod]))
   const usageOf = (uid: string) => {
     const pod = pods.get(uid)
