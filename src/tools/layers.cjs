@@ -11,7 +11,7 @@ const path = require('node:path')
 const table = {
   ui: [
     'engine/(client|(attached|waiting)-client|delayed-transport|lab-calls|protocol|request-handler)',
-    'engine/(apply-copy|download/route|trial-worker)',
+    'engine/(apply-copy|download/(clone|github|route)|trial-worker)',
     'what-if/(fixes|pool|report|run-report|shortcut|text|trial)',
     'class',
     'lessons',

@@ -98,6 +98,7 @@ export const examSystem = once(() =>
   withPrograms(nodeSystem(), () => programsIn('', 'ifconfig nano netstat scp ssh tree', 'gnu/'), {
     ...programsIn('usr/local/bin', 'code helm help k lab open xdg-open', 'gnu/'),
     'usr/local/bin/docker': newProgram('docker'),
+    'usr/local/bin/git': newProgram('git'),
     'root/.profile': 'if [ -f ~/.bashrc ]; then . ~/.bashrc; fi\n',
     'root/.bashrc': examBashrc,
     'etc/bash_completion': '# Completion is built into this shell.\n',

@@ -27,7 +27,7 @@ const alternatives: readonly (readonly [names: string, advice: string])[] = [
     'gcloud aws az eksctl doctl',
     'choose "Managed cluster" under "New cluster" in the page, which also sets up kubectl',
   ],
-  ['git gh', 'download single files with "curl -LO URL", or drop them on the editor'],
+  ['gh', 'use "git clone URL", or drop the files on the editor'],
   ['kustomize', 'use "kubectl kustomize DIRECTORY" or "kubectl apply -k DIRECTORY"'],
   ['kompose', 'convert the file on your own computer, and drop the manifests on the editor'],
   ['kubectx', 'use "kubectl config use-context NAME"'],

@@ -13,6 +13,7 @@ import { scp } from './scp'
 import { ssh } from './ssh'
 
 const dockerModule = new LazyModule(() => import('./docker/docker'))
+const gitModule = new LazyModule(() => import('./git'))
 
 interface UserToolsOptions extends KubectlHost, Pick<UserTools, 'download' | 'adviceForHost'> {
   readonly docker: DockerHost
@@ -29,6 +30,7 @@ export function userTools(env: ProcessEnv, options: UserToolsOptions): UserTools
     docker: lazyProgram(dockerModule, ({ docker }) => {
       return (process) => docker(options.docker, process, process.args.slice(1))
     }),
+    git: lazyProgram(gitModule, ({ git }) => git),
     helm: helmProgram(dial),
     help,
     k: kubectlAlias,

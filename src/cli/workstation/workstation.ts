@@ -58,6 +58,7 @@ function installedFiles(kubeconfig: FileContent): FileList {
     'usr/local/bin/lab': newProgram('lab'),
     ...programsIn('usr/local/bin', 'helm help k minikube open xdg-open', 'gnu/'),
     'usr/bin/docker': newProgram('docker'),
+    'usr/bin/git': newProgram('git'),
     'usr/bin/scp': newProgram('scp'),
     'usr/bin/ssh': newProgram('ssh'),
     'home/user': newDirectory(owner),

@@ -1,7 +1,9 @@
 // Decides what a YAML or JSON file is. A manifest with a syntax error still counts as one if its
 // kind is readable, so that its error is shown.
+
 import { fromByteArray, textOf } from '../../std/bytes'
 import { decodeText } from '../../std/decode-text'
+import { isLfsPointer } from '../../std/git-lfs'
 import { joinPath } from '../../std/go-path'
 import { parseJson } from '../../std/json'
 import { isPlainObject } from '../../std/plain-object'
@@ -10,7 +12,10 @@ import { isComposeText } from './compose'
 import { fileBytesMax } from './limits'
 import { isKustomization, parentOf } from './paths'
 
+export const lfsReason = 'is only a pointer to Git LFS. Open a clone that has the real file'
+
 export type FileClass =
+  | { readonly kind: 'skipped' }
   /** `objects` and `workloads` have the kind and name of each. */
   | {
       readonly kind: 'manifest'
@@ -48,6 +53,7 @@ export function manifestText(content: Uint8Array): string | undefined {
 export function classifyFile(path: string, content: Uint8Array): FileClass {
   const text = manifestText(content)
   if (text === undefined) return { kind: 'broken', reason: "isn't text. Save it as UTF-8" }
+  if (isLfsPointer(text)) return { kind: 'broken', reason: lfsReason }
   if (path.endsWith('/.helmignore')) return { kind: 'helmignore', text }
   if (isKustomization(path)) return classifyKustomization(parentOf(path), text)
   const documents = text.split(/^---(?! +\{).*|^--- /m)

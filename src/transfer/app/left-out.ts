@@ -74,6 +74,7 @@ export function leftOutFiles(
         isNear && (isYamlOrJson(path) || (isInside && /\/[a-z\d_-]+$/.test(path))),
       ]
     if (chosen.kind === 'chart' && isBelow(path, directory)) return ['is in .helmignore']
+    if (found?.kind === 'skipped') return ["isn't named like a manifest, so it wasn't downloaded"]
     if (found?.kind === 'broken') return [found.reason, isNear]
     if (found?.kind === 'compose') return ['is a Compose file']
     if (found?.kind === 'other') return ["isn't a manifest"]

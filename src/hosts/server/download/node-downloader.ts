@@ -1,5 +1,6 @@
 import type { LookupAddress } from 'node:dns'
 import dns from 'node:dns/promises'
+import { parseCloneUrl } from '../../../lab/host/clone'
 import {
   type DownloadFailure,
   type DownloadResult,
@@ -7,7 +8,8 @@ import {
   timedOut,
 } from '../../../lab/host/download'
 import { shortenIfIndex } from '../../engine/download/chart-indexes'
-import type { Downloader } from '../../engine/download/downloader'
+import { cloneFromGitHub } from '../../engine/download/clone'
+import { type Downloader, interrupted } from '../../engine/download/downloader'
 import { type DownloadRoute, routeDownload, stripPrefix } from '../../engine/download/route'
 import type { DownloadPolicy } from './flags'
 import { type GetResult, httpGet } from './http-get'
@@ -60,7 +62,7 @@ export function nodeDownloader(policy: DownloadPolicy, network = realNetwork): D
     return { reason: 'network', message: `The URL redirects more than ${redirectsMax} times.` }
   }
 
-  return (url, signal) =>
+  const download: Downloader = (url, signal) =>
     new Promise((resolve) => {
       const controller = new AbortController()
       const finish = (result: DownloadResult) => {
@@ -72,6 +74,14 @@ export function nodeDownloader(policy: DownloadPolicy, network = realNetwork): D
       signal.addEventListener('abort', () => controller.abort(), { signal: controller.signal })
       void follow(url, controller.signal).then(finish)
     })
+
+  return (url, signal) => {
+    const clone = parseCloneUrl(url)
+    if (!clone) return download(url, signal)
+    return cloneFromGitHub(clone, async (part) =>
+      signal.aborted ? interrupted : download(part, signal),
+    )
+  }
 }
 
 /** A mirror may redirect within its target. Any other redirect has the rules of a new URL. */

@@ -11,6 +11,8 @@ export interface FileSet {
   readonly sizes: ReadonlyMap<string, number>
   /** The links inside archives, which have no contents. */
   readonly links: readonly string[]
+  /** The files that are read only if the chosen app needs them, because each is a download. */
+  readonly skipped?: ReadonlySet<string>
   /** Returns the contents of these files, and of those that were read before. */
   read(paths: readonly string[]): Promise<ReadonlyMap<string, Uint8Array>>
 }

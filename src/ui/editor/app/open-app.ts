@@ -1,7 +1,9 @@
 // Finds the app in a set of files, and copies it to the user's simulated computer.
+
 import { textOf } from '../../../std/bytes'
+import { isLfsPointer } from '../../../std/git-lfs'
 import { type Candidate, findCandidates, pathsToClassify } from '../../../transfer/app/candidates'
-import { classifyFile, type FileClass } from '../../../transfer/app/classify'
+import { classifyFile, type FileClass, lfsReason } from '../../../transfer/app/classify'
 import { type HomeDirectory, homeDirectoryOf } from '../../../transfer/app/home-directory'
 import {
   checkChosen,
@@ -68,23 +70,26 @@ export async function openFileSet(
     ? await copyToHome(session, directory, { leftOut, signal: progress.signal })
     : openAsOneTab(page, chosen, directory)
   const text = `Opened ${formatCount(chosen.files.length, 'file')} in ${opened}.`
-  notify(page, text + describeLeftOut(leftOut), leftOut[0]?.isMissed ? 'bad' : 'plain')
+  const pointer = directory.files.find(({ data }) => isLfsPointer(data))
+  const warning = pointer ? ` ${pointer.name} ${lfsReason}.` : describeLeftOut(leftOut)
+  notify(page, text + warning, pointer || leftOut[0]?.isMissed ? 'bad' : 'plain')
   arrangementStore(page).getState().startPreview()
   showManifest(page)
   return true
 }
 
 async function classify(
-  { root, sizes, links, read }: FileSet,
+  { root, sizes, links, skipped, read }: FileSet,
   progress: Progress,
 ): Promise<Classes> {
   progress.begin('Looking for manifests…')
-  const contents = await read(pathsToClassify(root, sizes))
+  const contents = await read(pathsToClassify(root, sizes).filter((path) => !skipped?.has(path)))
   const classes = new Map<string, FileClass>(links.map((path) => [path, { kind: 'link' }]))
   for (const [path, content] of contents) {
     classes.set(path, classifyFile(path, content))
     await progress.report(classes.size / contents.size)
   }
+  for (const path of skipped ?? []) if (!classes.has(path)) classes.set(path, { kind: 'skipped' })
   return classes
 }
 

@@ -1,8 +1,14 @@
 // @vitest-environment jsdom
+
+import { Blob } from 'node:buffer'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { afterAll, assert, beforeAll, expect, it, vi } from 'vitest'
+import { packClone } from '../../../hosts/engine/download/clone'
+import { cloneUrl } from '../../../lab/host/clone'
+import { toByteArray } from '../../../std/bytes'
 import { lab } from '../../kinds/machine/lab-fixture'
+import { downloadInPage } from '../../session/downloads/page-download'
 import { downloadPromptsStore } from '../../session/downloads/prompts'
 import { sessionFixture } from '../../session/owners/session-fixture'
 import { noticeStore } from '../../session/view/ui-state'
@@ -14,14 +20,16 @@ const files: Record<string, string> = {
   'prod/kustomization.yaml': 'resources: [../base]',
   'prod/logo.png': '',
   'other.yaml': '',
+  'base/package.json': '{}',
+  'large/pod.yaml': 'version https://git-lfs.github.com/spec/v1\n',
 }
-const treeOf = (paths: string[]) => paths.map((path) => ({ path, type: 'blob', sha: 'abc' }))
+const treeOf = (paths: string[]) => paths.map((path) => ({ path, type: 'blob', sha: path }))
 const trees: Record<string, object> = {
   'shop/main?recursive=1': { tree: treeOf(Object.keys(files)) },
   'shop/fix/a?recursive=1': { tree: treeOf(Object.keys(files)) },
   'huge/main?recursive=1': { tree: [], truncated: true },
   'huge/main': { tree: treeOf(['base']) },
-  'huge/abc?recursive=1': { tree: treeOf(['pod#1.yaml']) },
+  'huge/base?recursive=1': { tree: treeOf(['pod#1.yaml']) },
   'proxy/HEAD?recursive=1': {},
 }
 let requests = 0
@@ -55,6 +63,7 @@ it.each([
   ['huge/tree/main/base', 4, /Opened 1 file/],
   ['huge/archive/refs/heads/main.zip', 1, /so many files.*huge\/archive\/main.zip/],
   ['shop/tree/fix/a/100%', 2, /100% doesn't exist.*archive\/fix\/a.zip/],
+  ['shop/tree/main/large', 2, /pod.yaml is only a pointer to Git LFS/],
   ['secret.git', 1, /private.*secret\/archive\/HEAD.zip/],
   ['busy?tab=readme', 1, /rate limit.*in 10 min.*HEAD.zip/],
   ['proxy', 1, /isn't a list.*HEAD.zip/],
@@ -71,4 +80,18 @@ it.each([
   await openLink(session, `#open=https://github.com/me/${path}`)
   expect(asked[1] ?? noticeStore(page).getState().notice?.text).toMatch(outcome)
   expect([asked[0], requests]).toEqual(['consent after 0', count])
+})
+
+it('answers a rate-limited clone from the archive that the user supplies', async () => {
+  const pack = (path: string) => packClone([{ path }], async () => new Map([[path, 'text']]))
+  const archive = await pack('busy-main/k8s/a.yaml')
+  assert('body' in archive)
+  const { page, session } = sessionFixture(lab([]))
+  downloadPromptsStore(page).subscribe(({ prompts: [prompt] }) =>
+    prompt?.answer(prompt.kind === 'consent' || new Blob([toByteArray(archive.body).slice()])),
+  )
+  const url = cloneUrl({ name: 'me/busy', ref: 'main' })
+  expect(await downloadInPage(session, { url, signal: session.ended })).toEqual(
+    await pack('k8s/a.yaml'),
+  )
 })

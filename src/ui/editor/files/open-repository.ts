@@ -1,11 +1,21 @@
 // Opens the app in a GitHub repository, and offers its zip if a download fails.
-import { routeDownload } from '../../../hosts/engine/download/route'
+import {
+  downloadsMax,
+  GitHubError,
+  linkMode,
+  listRepository,
+  type Repository,
+  RepositoryFiles,
+  type RepositoryListing,
+  zipUrl,
+} from '../../../hosts/engine/download/github'
 import { toByteArray } from '../../../std/bytes'
 import { classifyFile } from '../../../transfer/app/classify'
 import { checkEntries, checkReadSizes } from '../../../transfer/app/limits'
 import { baseName, isBelow, isKustomization } from '../../../transfer/app/paths'
+import { unlikelyManifests } from '../../../transfer/app/unlikely-manifests'
 import { anySignal } from '../../base/any-signal'
-import { announcedMirrors } from '../../session/downloads/browser-fetch'
+import { gitHubGet, repositoryRoutes } from '../../session/downloads/github-fetch'
 import { obtainConsent } from '../../session/downloads/page-download'
 import { ask } from '../../session/downloads/prompts'
 import type { Session } from '../../session/owners/session'
@@ -13,20 +23,6 @@ import type { FileSet } from '../app/file-set'
 import { openApp, openFileSet } from '../app/open-app'
 import type { Progress } from '../app/opening'
 import { withProgress } from '../app/progress'
-import {
-  API_ORIGIN,
-  encodePath,
-  fetchFromGitHub,
-  GitHubError,
-  listRepository,
-  RAW_ORIGIN,
-  type Repository,
-  type RepositoryListing,
-} from './github'
-
-const DOWNLOADS_MAX = 2000
-const PARALLEL_DOWNLOADS = 6
-const LINK_MODE = '120000'
 
 export async function openRepository(
   session: Session,
@@ -34,22 +30,20 @@ export async function openRepository(
   { isLinked = false } = {},
 ): Promise<void> {
   const { url, name, parts } = repository
-  const routes = [`${API_ORIGIN}/repos/${name}`, `${RAW_ORIGIN}/${name}`]
-    .map((prefix) => routeDownload(prefix, announcedMirrors()))
-    .filter((route) => 'url' in route)
   const request = { url, signal: session.ended, isLinked, isEntered: !isLinked }
-  if (!(await obtainConsent(session, request, routes))) return
+  if (!(await obtainConsent(session, request, repositoryRoutes(name)))) return
   await withProgress(session.page, name, async (own) => {
     const signal = anySignal([own.signal, session.ended])
     const progress = { ...own, signal }
     let listing: RepositoryListing | undefined
     try {
-      listing = await listRepository(repository, signal)
+      listing = await listRepository(repository, gitHubGet(signal))
       const set = await narrowToFolder(fileSetOf(name, listing, progress), listing.folder)
-      await openFileSet(session, set, { progress, needsApp: true })
+      const skipped = unlikelyManifests(set.root, [...set.sizes.keys()])
+      await openFileSet(session, { ...set, skipped }, { progress, needsApp: true })
     } catch (error) {
       if (!(error instanceof GitHubError)) throw error
-      const url = `https://github.com/${name}/archive/${encodePath(listing?.ref ?? parts[0]!)}.zip`
+      const url = zipUrl(name, listing?.ref ?? parts[0]!)
       const hint =
         !listing && parts.length > 1 ? ' If the link fails, use Download ZIP on GitHub.' : ''
       const zip = await ask(
@@ -63,30 +57,25 @@ export async function openRepository(
   })
 }
 
-function fileSetOf(name: string, { ref, entries }: RepositoryListing, progress: Progress): FileSet {
+function fileSetOf(name: string, listing: RepositoryListing, progress: Progress): FileSet {
+  const { entries } = listing
   checkEntries(entries.length)
   const root = baseName(name)
   const files = entries.filter(({ type }) => type === 'blob')
   const sizes = new Map(files.map(({ path, size = 0 }) => [`${root}/${path}`, size]))
-  const links = files.flatMap(({ path, mode }) => (mode === LINK_MODE ? `${root}/${path}` : []))
+  const links = files.flatMap(({ path, mode }) => (mode === linkMode ? `${root}/${path}` : []))
   const contents = new Map<string, Uint8Array>()
-  const download = async (path: string) => {
-    const url = `${RAW_ORIGIN}/${name}/${encodePath(ref + path.slice(root.length))}`
-    const body = await fetchFromGitHub(url, progress.signal)
-    if (body === undefined) throw new GitHubError(`GitHub no longer has ${path}.`)
-    contents.set(path, toByteArray(body))
-  }
+  const remote = new RepositoryFiles(name, listing, gitHubGet(progress.signal))
   const read = async (wanted: readonly string[]) => {
     const paths = wanted.filter((path) => !contents.has(path) && !links.includes(path))
     checkReadSizes(paths.map((path) => sizes.get(path)!))
-    if (contents.size + paths.length > DOWNLOADS_MAX)
+    if (contents.size + paths.length > downloadsMax)
       throw new GitHubError(
-        `There are more than ${DOWNLOADS_MAX} files to read. Use a smaller folder's URL, or the zip.`,
+        `There are more than ${downloadsMax} files to read. Use a smaller folder's URL, or the zip.`,
       )
-    for (let done = 0; done < paths.length; done += PARALLEL_DOWNLOADS) {
-      await progress.report(done / paths.length)
-      await Promise.all(paths.slice(done, done + PARALLEL_DOWNLOADS).map(download))
-    }
+    const inner = paths.map((path) => path.slice(root.length + 1))
+    const bodies = await remote.read(inner, progress.report)
+    for (const [path, body] of bodies) contents.set(`${root}/${path}`, toByteArray(body))
     return contents
   }
   return { root, sizes, links, read }

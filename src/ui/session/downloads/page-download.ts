@@ -1,6 +1,9 @@
 // The page's downloader: asks for consent, fetches, and falls back to a file from the user.
 
+import { cloneFromGitHub } from '../../../hosts/engine/download/clone'
+import { zipUrl } from '../../../hosts/engine/download/github'
 import { type DownloadRoute, routeDownload } from '../../../hosts/engine/download/route'
+import { type CloneRequest, parseCloneUrl } from '../../../lab/host/clone'
 import { type DownloadResult, fetchLimitOf, tooLarge } from '../../../lab/host/download'
 import { fromByteArray } from '../../../std/bytes'
 import { anySignal } from '../../base/any-signal'
@@ -9,6 +12,7 @@ import { perPage } from '../owners/stores'
 import { allowedSites, allowSite } from './allowed-sites'
 import { announcedMirrors, browserFetch } from './browser-fetch'
 import { consentStateOf } from './consent-state'
+import { gitHubGet, repositoryRoutes } from './github-fetch'
 import {
   type Answer,
   ask,
@@ -45,9 +49,11 @@ export async function downloadInPage(
   const route = routeDownload(download.url, announcedMirrors())
   if ('reason' in route) return route
   const site = new URL(download.url).host
-  if (!(await obtainConsent(session, download, [route]))) {
+  const clone = parseCloneUrl(download.url)
+  if (!(await obtainConsent(session, download, clone ? repositoryRoutes(clone.name) : [route]))) {
     return { reason: 'denied', message: `The download from ${site} wasn't allowed.` }
   }
+  if (clone) return cloneInPage(session, download, clone)
   const result = await browserFetch(route, download.signal, { bytesMax: download.bytesMax })
   if (!('reason' in result) || result.reason === 'size') return result
   const question = { kind: 'file', url: download.url, reason: result.message } as const
@@ -55,6 +61,20 @@ export async function downloadInPage(
   return typeof file === 'boolean'
     ? result
     : readSuppliedFile(file, download.bytesMax ?? fetchLimitOf(download.url))
+}
+
+async function cloneInPage(
+  session: Session,
+  download: PageDownload,
+  clone: CloneRequest,
+): Promise<DownloadResult> {
+  const result = await cloneFromGitHub(clone, gitHubGet(download.signal))
+  if (!('reason' in result) || result.reason === 'size') return result
+  const url = zipUrl(clone.name, clone.ref)
+  const zip = await askUnlessQuiet(session, download, { kind: 'file', url, reason: result.message })
+  if (typeof zip === 'boolean') return result
+  const { cloneFromZip } = await import('./clone-from-zip')
+  return cloneFromZip(zip)
 }
 
 /** Asks once for the download's site, and names the hosts of all `routes`. */
