@@ -15,7 +15,7 @@ export type BuildCommand = Extract<LabCommand, { type: 'buildImage' }>
 export interface BuildReport {
   readonly fault?: LineNote
   readonly notes?: readonly LineNote[]
-  /** The paths and patterns that COPY and ADD read from the context. */
+  /** The paths and patterns that COPY and ADD read. Undefined unless Docker built the image. */
   readonly copied?: readonly string[]
 }
 
@@ -38,5 +38,5 @@ export function* buildOwnImage(
     const manifest = images.newManifest(parseImageName(command.image), image, addedBytes)
     for (const name of imageNames(command)) places.addBuilt(docker.place, name, manifest)
   } else images.add(imageNames(command), image, addedBytes)
-  return { notes, copied }
+  return { notes, ...(docker && { copied }) }
 }
