@@ -238,7 +238,7 @@ const table = {
     'net',
     'dns',
     'files',
-    'lab/(calls|commands/(dockerfile|registries|stand-ins))',
+    'lab/(calls|commands/(docker|dockerfile|registries|stand-ins))',
     'api',
     'sim',
   ],

@@ -33,7 +33,10 @@ export interface DockerBuild {
 
 export const imageTagChecks: Checks = {
   image: nonEmptyString,
-  places: listOf(nonEmptyString),
+  places: (value) =>
+    Array.isArray(value) && value.length > 0
+      ? listOf(nonEmptyString)(value)
+      : 'must be a list of places',
   source: optional(fields({ image: nonEmptyString, place: nonEmptyString })),
 }
 

@@ -111,6 +111,7 @@ const validCommands: { readonly [type in LabCommand['type']]: readonly object[] 
     { image: 'a/b', ports: [8080, 9090], answers: { '/': { status: 200, text: 'hi' }, '/x': {} } },
     { image: 'job:1', startsIn: '2s', logs: 'done', runsFor: '5s', exitCode: 3, memory: '64Mi' },
   ],
+  setImageTag: [{ image: 'a', places: ['@docker'] }],
   loadImage: [{ image: 'localhost:5000/notes:1.0' }],
   addStandIns: [
     { namespace: 'shop', containers: [{ name: 'db', image: 'postgres:17' }] },
