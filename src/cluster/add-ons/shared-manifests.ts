@@ -15,7 +15,7 @@ export function namespaceWithAccount(name: string): Manifests {
 }
 
 const controlPlane = 'node-role.kubernetes.io/control-plane'
-const masterToleration = { key: controlPlane, operator: 'Exists', effect: 'NoSchedule' }
+export const masterToleration = { key: controlPlane, operator: 'Exists', effect: 'NoSchedule' }
 
 /** Tolerations with which a pod is evicted from a lost node after 30 seconds. */
 const briefTolerations = ['not-ready', 'unreachable'].map((taint) => ({
