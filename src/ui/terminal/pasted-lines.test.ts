@@ -5,6 +5,14 @@ it.each([
   ['kubectl get pods', ['kubectl get pods']],
   ['$ a\n$ b\n', ['a', 'b', '']],
   ['$ kubectl get pods\nNAME READY\nweb 1/1\n$ date', ['kubectl get pods', 'date']],
+  ...['controlplane $', 'node01:~$', '[root@master ~]#', '~/app $', '/ #', 'master ~ ➜'].map(
+    (prompt): [string, string[]] => [`${prompt} ls\nfile`, ['ls']],
+  ),
+  ['ls # all\ngrep $ file\n/bin/ls # too', ['ls # all', 'grep $ file', '/bin/ls # too']],
+  [
+    'k run a\npod/a created\nk get po\nNAME   AGE\na      1s\n...\nls',
+    ['k run a', 'k get po', 'ls'],
+  ],
   ['user@host:~$ ls -l', ['ls -l']],
   ['kubectl\u00a0get pods \u2013o wide', ['kubectl get pods --o wide']],
   ['echo \u2018a\u2019\r\nls', ["echo 'a'", 'ls']],

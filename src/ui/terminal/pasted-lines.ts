@@ -6,7 +6,14 @@ import { isComplete } from '../../userland/shell/language/source'
  */
 const PARSED_LENGTH_MAX = 20_000
 
-const prompt = /^\s*(?:\$|❯|➜|[\w.-]+@[\w.-]+[^$#]*[$#])\s+/
+/** `$`, `me@host:~$`, `[me@host ~]#`, `host:~$`, `host $`, `host ~ ➜`, `~/dir $`, `/ #` or `bash-5.2#`. */
+const prompt =
+  /^\s*(?:[$❯➜]|\[?[\w.-]+@[\w.-]+[^$#]*[$#]|[\w.-]+:[~/](?!\/)[\w./-]*[$#]|(?!echo|grep|printf)[a-z~/][\w./-]* (?:[~/]\S* )?[$➜](?= +[a-z./])|[~/] #|(?:ba)?sh-[\d.]+[$#])\s+/
+const clusterCommand = /^\s*(?:sudo )?(?:kubectl|k|helm|minikube|kind|docker) /
+/** A table's header, `pod/web created`, or an ellipsis. */
+const outputStart =
+  /^\s*(?:[A-Z]{3}[A-Z -]* {2}[A-Z]|[a-z][\w.]*(?:\/\S+| "\S+") (?:created|configured|unchanged|deleted|exposed|scaled|labeled|patched)\b|\.{3}$)/
+const tableRow = /^[^#]*[^\s#] {2,}[^\s#\\]/
 const continuationPrompt = /^>( |$)/
 const typographyFixes: readonly (readonly [RegExp, string])[] = [
   [/[\u201c\u201d\u201e]/g, '"'],
@@ -36,7 +43,24 @@ export function pastedLines(text: string): readonly string[] {
       .replace(/\t/g, '  ')
       .replace(/\p{Cc}/gu, ''),
   )
-  return isTranscript(clean) ? commandsOf(clean) : clean
+  return isTranscript(clean) ? commandsOf(clean) : withoutOutput(clean)
+}
+
+/** Drops the sample output that follows a command such as kubectl, in a block without prompts. */
+function withoutOutput(lines: readonly string[]): readonly string[] {
+  if (lines.some((line) => line.includes('<<'))) return lines
+  let previous: 'command' | 'output' | 'other' = 'other'
+  return lines.filter((line) => {
+    const isOutput =
+      (previous !== 'other' && outputStart.test(line)) ||
+      (previous === 'output' && tableRow.test(line))
+    previous = isOutput
+      ? 'output'
+      : clusterCommand.test(line) && !line.endsWith('\\')
+        ? 'command'
+        : 'other'
+    return !isOutput
+  })
 }
 
 /** Whether a line has a prompt. The lines of a here-document don't count. */
