@@ -63,6 +63,7 @@ export class Sshd implements Process {
         ['USER', 'root'],
         ['PATH', defaultPath],
         ['SHELL', '/bin/bash'],
+        ...(pty ? [['TERM', 'xterm-256color'] as const] : []),
       ]),
       files: computer.files.for(root, '/root'),
       input,

@@ -36,6 +36,7 @@ import { login, su, sudo } from './su'
 import { top } from './top'
 
 const vi = lazyProgram(new LazyModule(() => import('./vi')), (module) => module.vi)
+const tput = lazyProgram(new LazyModule(() => import('./tput')), (module) => module.tput)
 
 /**
  * The utilities for processes, users and the machine, by the program name that a simulated binary
@@ -78,6 +79,7 @@ export const systemPrograms = {
   su,
   sudo,
   top,
+  tput,
   vi,
   vim: vi,
   getent,
