@@ -16,7 +16,7 @@ it('logs in over ssh to a reachable machine, and fails for an unknown host', () 
   expect(type('ssh worker-1\ncd /etc\npwd\nexit')).toMatchObject({ stdout: '/etc\n' })
   expect(type('ssh worker-1 "ls /nothing 2> /dev/null"')).toMatchObject({ stdout: '', stderr: '' })
   expect(type('ssh moon')).toMatchObject({
-    stderr: 'ssh: connect to host moon port 22: No route to host\n',
+    stderr: 'ssh: Could not resolve hostname moon: Name or service not known\n',
     exitCode: 255,
   })
 })

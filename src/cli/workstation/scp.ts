@@ -14,7 +14,21 @@ interface Location {
   readonly path: string
 }
 
+const sshFailure = 255
+/** Ends the whole copy when ssh can't reach a host. */
+class ConnectionClosed extends Error {}
+
 export function* scp(process: Process): Task<number> {
+  try {
+    return yield* copyAll(process)
+  } catch (error) {
+    if (!(error instanceof ConnectionClosed)) throw error
+    yield* process.reportError('Connection closed')
+    return sshFailure
+  }
+}
+
+function* copyAll(process: Process): Task<number> {
   const args = process.args.slice(1)
   const operands = args.filter(
     (arg, i) => !arg.startsWith('-') && !takesValue.test(args[i - 1] ?? ''),
@@ -124,5 +138,6 @@ function* run(
   yield* process.errors.write(
     'why' in child ? `ssh: ${child.why}\n` : errors.replace(/^(cat|bash|mkdir|tar):/, 'scp:'),
   )
+  if ('exited' in child && child.exited.value === sshFailure) throw new ConnectionClosed()
   return undefined
 }

@@ -1,12 +1,14 @@
 import type { TextToEdit } from '../../client/connection'
 import { ReceiveBuffer } from '../../client/receive-buffer'
 import type { ProcessEnv } from '../../sim/process'
-import { type Future, firstOf, wait } from '../../sim/task'
-import type { Program } from '../../userland/shell/process'
+import { type Future, firstOf, type Task, wait } from '../../sim/task'
+import { seconds } from '../../sim/time'
+import type { Process, Program } from '../../userland/shell/process'
 import { BackgroundRead } from '../kubectl/pods/background-read'
 import { type EditSession, editorBridges } from '../login/editor-bridge'
 import { type SshInput, type SshOutput, type SshRequest, sshPort } from '../login/ssh-protocol'
 
+const resolveTimeout = seconds(10)
 const takesValue = /^-[bcDEeFIiJLlmOopQRSWw]$/
 
 /**
@@ -70,8 +72,7 @@ export function ssh(env: ProcessEnv): Program {
         const output = next.value as SshOutput | string
         next = received.receive()
         if (typeof output === 'string') {
-          const message = closeMessages[output] ?? 'Connection closed by remote host'
-          yield* process.errors.write(`ssh: connect to host ${host} port ${sshPort}: ${message}\n`)
+          yield* process.errors.write(`ssh: ${yield* describeFailure(process, host, output)}\n`)
           return 255
         }
         if (output.type === 'exit') return output.code
@@ -100,6 +101,16 @@ function parseArguments(args: readonly string[]) {
     else if (!arg.startsWith('-')) target = arg
   }
   return { target, command, wantsTerminal }
+}
+
+/** The simulated network reports an unknown name as `no route`, like an unknown address. */
+function* describeFailure({ computer }: Process, host: string, reason: string): Task<string> {
+  if (reason === 'no route' && !/^[\d.]+$|:/.test(host)) {
+    const resolved = yield* wait(computer.network.resolve(host, resolveTimeout))
+    if (!resolved.ok) return `Could not resolve hostname ${host}: Name or service not known`
+  }
+  const message = closeMessages[reason] ?? 'Connection closed by remote host'
+  return `connect to host ${host} port ${sshPort}: ${message}`
 }
 
 const closeMessages: { readonly [reason: string]: string } = {
