@@ -3,6 +3,7 @@ import { Future, type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import { type Bytes, bytesOf, textOf } from '../../std/bytes'
 import type { UserFiles } from '../../userland/files/file-system'
+import type { Jobs } from '../../userland/shell/language/jobs'
 import { runWithoutTerminal } from '../../userland/shell/language/start'
 import type { Computer } from '../../userland/shell/process'
 import type { RunningProcess } from '../../userland/shell/running-process'
@@ -14,6 +15,8 @@ const ctrlC = '\x03'
  * output of a new background job.
  */
 const idleTimeout = seconds(1)
+/** A program that never idles, such as `watch`, gets its Ctrl+C after this many idle timeouts. */
+const busyTimeoutsMax = 10
 /**
  * The maximum number of bytes retained from each of stdout and stderr. Further output is dropped.
  */
@@ -49,6 +52,8 @@ export class HeadlessShell implements Input {
   #result: Future<TypedLineResult> | undefined
   /** The PIDs of the background jobs at the last prompt. */
   #jobs: ReadonlySet<number> = new Set()
+  /** The shell's job table, which also has the jobs of the current line. */
+  #jobTable: Jobs | undefined
 
   constructor(options: HeadlessShellOptions) {
     this.#options = options
@@ -90,10 +95,13 @@ export class HeadlessShell implements Input {
    */
   *deliverInterrupts(): Task<void> {
     const result = this.#result
+    let busyTimeouts = 0
     while (result && !result.done && this.#input.includes(ctrlC)) {
-      const before = this.#activity
+      const [before, unread] = [this.#activity, this.#input]
       yield* wait(this.#options.computer.sleep(idleTimeout))
-      if (result.done || before !== this.#activity) continue
+      busyTimeouts = unread === this.#input ? busyTimeouts + 1 : 0
+      if (result.done || (before !== this.#activity && busyTimeouts < busyTimeoutsMax)) continue
+      busyTimeouts = 0
       this.#input = afterInterrupt(this.#input)
       const interrupted = this.#interrupted
       this.#interrupted = new Future()
@@ -103,14 +111,19 @@ export class HeadlessShell implements Input {
   }
 
   /**
-   * Sends SIGINT to the other processes in the shell's process group, or to the shell itself if
-   * there are none.
+   * Sends SIGINT to the foreground processes, or to the shell itself if there are none. Without job
+   * control, background jobs are in the shell's process group too.
    */
   #interrupt(): void {
     const shell = this.#process
-    const running = this.#options.computer.processes.all.filter(
-      (process) => process !== shell && process.group === shell?.group,
-    )
+    const { processes } = this.#options.computer
+    const jobs = this.#jobTable?.all.flatMap((job) => job.processes) ?? []
+    const isForeground = (process: RunningProcess | undefined): boolean => {
+      if (!shell || process === shell || process?.group !== shell.group) return false
+      if (this.#jobs.has(process.pid) || jobs.includes(process)) return false
+      return process.parent === shell.pid || isForeground(processes.find(process.parent))
+    }
+    const running = processes.all.filter(isForeground)
     if (running.length === 0) shell?.signal('INT')
     for (const process of running) process.signal('INT')
   }
@@ -154,7 +167,8 @@ export class HeadlessShell implements Input {
 
   #start(): void {
     const { computer, files, variables } = this.#options
-    const onPrompt = (status: number) => {
+    const onPrompt = (status: number, jobs: Jobs) => {
+      this.#jobTable = jobs
       this.#status = status
       this.#isAtPrompt = true
     }

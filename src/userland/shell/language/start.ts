@@ -5,6 +5,7 @@ import type { Process } from '../process'
 import { reportShellOptions, setOptions } from './builtins/options'
 import { Stream } from './descriptors'
 import { runToExit } from './fork'
+import type { Jobs } from './jobs'
 import type { Dialect } from './messages'
 import { runInput, runSource } from './session'
 import { Shell } from './shell'
@@ -83,12 +84,12 @@ const missingCommandMessages = {
  */
 export function* runWithoutTerminal(
   process: Process,
-  onPrompt: (status: number) => void,
+  onPrompt: (status: number, jobs: Jobs) => void,
 ): Task<number> {
   const shell = newShell(process, 'bash')
   shell.mode = 'input'
   becomeInteractive(shell)
-  shell.onPrompt = onPrompt
+  shell.onPrompt = (status) => onPrompt(status, shell.jobs)
   return yield* runToExit(shell, process, function* () {
     yield* runStartupFiles(shell, false)
     return yield* runInput(shell)
