@@ -96,7 +96,7 @@ echo 'Usage: service NAME COMMAND' >&2; exit 1
 /** Returns the root file tree of a Node in an exam cluster, which also has the user's tools. */
 export const examSystem = once(() =>
   withPrograms(nodeSystem(), () => programsIn('', 'ifconfig nano netstat scp ssh tree', 'gnu/'), {
-    ...programsIn('usr/local/bin', 'code helm help k lab open xdg-open', 'gnu/'),
+    ...programsIn('usr/local/bin', 'code helm help k kubectx kubens lab open xdg-open', 'gnu/'),
     'usr/local/bin/docker': newProgram('docker'),
     'usr/local/bin/git': newProgram('git'),
     'root/.profile': 'if [ -f ~/.bashrc ]; then . ~/.bashrc; fi\n',

@@ -35,7 +35,7 @@ beforeAll(() => {
 
 it.each([
   ['whoa', ['whoami']],
-  ['kube', ['kubectl']],
+  ['kube', ['kubectl', 'kubectx', 'kubens']],
   ['kubectl ge', ['kubectl get']],
   ['k get no', ['k get nodes']],
   ['kc get no', ['kc get nodes']],

@@ -30,8 +30,6 @@ const alternatives: readonly (readonly [names: string, advice: string])[] = [
   ['gh', 'use "git clone URL", or drop the files on the editor'],
   ['kustomize', 'use "kubectl kustomize DIRECTORY" or "kubectl apply -k DIRECTORY"'],
   ['kompose', 'convert the file on your own computer, and drop the manifests on the editor'],
-  ['kubectx', 'use "kubectl config use-context NAME"'],
-  ['kubens', 'use "kubectl config set-context --current --namespace=NAME"'],
   ['etcdctl etcdutl', 'run it on a machine that runs etcd, after "ssh MACHINE"'],
   ['ctr runc', 'use crictl on a node'],
   ['oc', 'use kubectl'],

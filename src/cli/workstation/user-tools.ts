@@ -15,6 +15,8 @@ import { ssh } from './ssh'
 const dockerModule = new LazyModule(() => import('./docker/docker'))
 const gitModule = new LazyModule(() => import('./git'))
 
+const kubectxModule = new LazyModule(() => import('./kubectx'))
+
 interface UserToolsOptions extends KubectlHost, Pick<UserTools, 'download' | 'adviceForHost'> {
   readonly docker: DockerHost
   readonly lab: Program
@@ -35,6 +37,8 @@ export function userTools(env: ProcessEnv, options: UserToolsOptions): UserTools
     help,
     k: kubectlAlias,
     kubectl: kubectlProgram({ dial, onExit }),
+    kubectx: lazyProgram(kubectxModule, ({ kubectx }) => kubectx),
+    kubens: lazyProgram(kubectxModule, ({ kubens }) => kubens),
     lab,
     nano: pageEditor,
     open,

@@ -56,7 +56,7 @@ function installedFiles(kubeconfig: FileContent): FileList {
     ...programsIn('usr/bin', editorNames.join(' ')),
     'usr/local/bin/kubectl': newProgram('kubectl'),
     'usr/local/bin/lab': newProgram('lab'),
-    ...programsIn('usr/local/bin', 'helm help k minikube open xdg-open', 'gnu/'),
+    ...programsIn('usr/local/bin', 'helm help k kubectx kubens minikube open xdg-open', 'gnu/'),
     'usr/bin/docker': newProgram('docker'),
     'usr/bin/git': newProgram('git'),
     'usr/bin/scp': newProgram('scp'),
