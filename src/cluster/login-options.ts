@@ -52,7 +52,7 @@ export function loginOptions(
     network: machineNetwork,
     podRange: podNetworkOf(spec),
     ...(podRange6 ? { ipv6: { podRange: podRange6, addressOf: ipv6OfMachine } } : {}),
-    gateway: routerIp,
+    gateway: spec.firstNodeIp?.replace(/\d+$/, '1') ?? routerIp,
     programs: (env) => ({
       ...Object.fromEntries(releases.flatMap((version) => programsOf(env, version))),
       'pod-kubectl': podKubectl(env, spec),

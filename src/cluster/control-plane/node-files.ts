@@ -22,6 +22,7 @@ import { bytesOf } from '../../std/bytes'
 import type { FileList } from '../../userland/files/build'
 import { newLazyFile } from '../../userland/files/lazy-file'
 import { newDevice, newDirectory, newLink, newLiveFile } from '../../userland/files/node'
+import { killercodaFiles } from './killercoda-files'
 import { kubeletConfiguration } from './kubeadm-config'
 import { installedAt, installedKubeconfig } from './pki'
 
@@ -100,6 +101,7 @@ export function nodeFiles(spec: ClusterSpec, node: InstalledNode, journal: () =>
     ...Object.fromEntries(installed),
     [currentClientPath]: newLink(clientPath, { modified }),
     ...instanceFiles(spec, node),
+    ...killercodaFiles(spec, node),
     '/etc/default/kubelet': 'KUBELET_EXTRA_ARGS=\n',
     ...journalFile(journal),
     // `/var/run` is a symlink to `/run`, so the socket is created there.

@@ -1,13 +1,10 @@
-/**
- * The site's IPv6 prefix. A machine's IPv6 address is this prefix followed by the last two bytes of
- * its IPv4 address.
- */
-const prefix = 'fd00:192:168::'
+/** A machine's IPv6 address: a prefix that names its IPv4 /16, and then the last two bytes. */
+const machineAddress = /^fd00:(192:168|172:\d\d)::([\da-f]{1,4})$/
 
 /** Returns a machine's IPv6 address: `192.168.1.2` becomes `fd00:192:168::102`. */
 export function ipv6OfMachine(ip: string): string {
-  const [, , high = 0, low = 0] = ip.split('.').map(Number)
-  return `${prefix}${(high * 256 + low).toString(16)}`
+  const [first, second, high = 0, low = 0] = ip.split('.').map(Number)
+  return `fd00:${first === 172 ? `172:${second}` : '192:168'}::${(high * 256 + low).toString(16)}`
 }
 
 /**
@@ -15,11 +12,10 @@ export function ipv6OfMachine(ip: string): string {
  * machine's address.
  */
 export function machineOfIpv6(address: string): string | undefined {
-  if (!address.startsWith(prefix)) return undefined
-  const end = address.slice(prefix.length)
-  if (!/^[\da-f]{1,4}$/.test(end)) return undefined
+  const [, network, end] = machineAddress.exec(address) ?? []
+  if (!network || !end) return undefined
   const value = Number.parseInt(end, 16)
-  return `192.168.${value >> 8}.${value & 255}`
+  return `${network.replace(':', '.')}.${value >> 8}.${value & 255}`
 }
 
 /**

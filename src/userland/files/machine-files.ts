@@ -134,7 +134,7 @@ export function peekMachineFiles({
 }
 
 /** The content of `/etc/hosts`, as Debian's installer writes it. */
-const hostsText = (hostname: string) => `127.0.0.1\tlocalhost
+export const hostsText = (hostname: string) => `127.0.0.1\tlocalhost
 127.0.1.1\t${hostname}
 
 # The following lines are desirable for IPv6 capable hosts

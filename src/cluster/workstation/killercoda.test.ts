@@ -1,0 +1,34 @@
+import { beforeAll, expect, it } from 'vitest'
+import { specFromFlags } from '../../hosts/server/cluster-flags'
+import { scenario } from '../../testing/scenario/scenario'
+import { workstationAt } from '../../testing/workstation/workstation'
+
+const lab = scenario({ ...specFromFlags({ preset: 'killercoda' }), dualStack: true })
+beforeAll(() => void lab.boot())
+
+it.each([
+  ['ssh root@host01 hostname', /^controlplane\n$/],
+  ['launch.sh; minikube ip', /Kubernetes started\n172.30.1.2\n$/],
+  ["sed 's/PORT/30080/' /etc/killercoda/host", /^http:..localhost:30080\n$/],
+  ['ip route', /^default via 172.30.1.1 /],
+  ['ping -c1 fd00:172:30::202', / 0% packet loss/],
+  ['kubeadm token create --print-join-command', /^kubeadm join 172.30.1.2:6443 /],
+  ['ssh node07', /^ssh: Could not resolve hostname node07: /],
+  ['ssh 172.30.9.9', /No route to host/],
+  ['scp -r node07:a .; echo $?', /^255\nssh: Could not resolve.*\nscp: Connection closed\n$/],
+  ['tput -Txterm setaf 2 bold cup 0 4 | cat -v', '^[[32m^[[1m^[[1;5H'],
+  ['TERM=dumb tput bold; echo $?; tput cols', /^1\n80\n$/],
+  ['kubens', /^default\nkube-node-lease\n/],
+  ['kubens nope', 'error: no namespace exists with name "nope".'],
+  ['kubens kube-system; kubens -c; kubens -; kubens -c', /\nkube-system\n.*\ndefault\n/],
+  [
+    'k config set-context b; kubectx b; kubectx -c; kubectx -',
+    /\nb\nSwitched .*"kubernetes-admin@/,
+  ],
+  ['sleep 99 & sleep 50\n\x03\njobs', /Running +sleep 99/],
+  ['(sleep 77 &); sleep 50\n\x03\nps ax', /sleep 77/],
+  ['watch -n 1 date\n\x03\necho ended', /ended\n/],
+])('runs %j', (line, expected) => {
+  const { stdout, stderr } = workstationAt(lab).type(line)
+  expect(stdout + stderr).toMatch(expected)
+})
