@@ -16,6 +16,7 @@ import type { Storage } from './storage'
 type PodPrograms = { readonly [repository: string]: PodProgram }
 
 const scriptsModule = new LazyModule(() => import('../add-ons/scripts/manager'))
+const localStorageModule = new LazyModule(() => import('../add-ons/local-storage/programs'))
 
 const coreDnsProgram = (apiServer: string, extras: () => Extras): PodProgram => ({
   path: '/coredns',
@@ -36,7 +37,17 @@ export function podProgramsOf(
     path: '/opt/bin/flanneld',
     start: (context) => extras().flanneld(apiServer, context),
   }
+  const provisioner = (path: string): PodProgram => ({
+    path,
+    start: (context) =>
+      withModule(localStorageModule, ({ provisionerProgram }) =>
+        provisionerProgram(path, apiServer, context),
+      ),
+  })
   return {
+    'gcr.io/k8s-minikube/storage-provisioner': provisioner('/storage-provisioner'),
+    'docker.io/rancher/local-path-provisioner': provisioner('local-path-provisioner'),
+    'docker.io/kindest/local-path-provisioner': provisioner('local-path-provisioner'),
     'ghcr.io/flannel-io/flannel': flannel,
     'docker.io/flannel/flannel': flannel,
     [componentImages.coredns]: coreDnsProgram(apiServer, extras),

@@ -77,6 +77,7 @@ const table = {
     'coredns',
     'flannel',
     'ingress',
+    'local-storage',
     'operator',
     'scripts',
     'csi',
@@ -170,6 +171,7 @@ const table = {
     'api',
     'sim',
   ],
+  'add-ons/local-storage': ['in-cluster', 'runtime/pod-program', 'files', 'client', 'api', 'sim'],
   'add-ons/operator': ['in-cluster', 'runtime/pod-program', 'client', 'api', 'sim'],
   'add-ons/scripts': [
     'in-cluster',

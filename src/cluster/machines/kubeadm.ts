@@ -11,6 +11,7 @@ import {
 import { ApiClient } from '../../client/api-client'
 import { isAlreadyExists, isInvalid } from '../../client/result'
 import { type ClusterSpec, hasAutoscaler } from '../../lab/spec/spec'
+import { LazyModule } from '../../sim/lazy-module'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Future, type Task, wait } from '../../sim/task'
 import { millis, seconds } from '../../sim/time'
@@ -35,6 +36,8 @@ import {
 } from '../control-plane/kubeadm-roles'
 import { proxyDaemonSet } from '../control-plane/proxy-add-on'
 import { administrator, superAdministrator } from '../outside'
+
+const localStorageModule = new LazyModule(() => import('../add-ons/local-storage'))
 
 const doneFile = 'kubeadm/done'
 const retryDelay = millis(500)
@@ -126,13 +129,17 @@ class Kubeadm {
     while (clock.monotonic() < deadline && !(yield* this.#client.request(webhookProbe)).ok)
   }
 
-  /** Starts to install the CSI driver and its default class, if the cluster spec enables them. */
+  /** Starts to install the provisioners and default classes that the cluster spec enables. */
   startInstallingStorage(spec: ClusterSpec): Future<void> {
     return this.#env.spawn(this.#installStorage(spec))
   }
 
   /** Waits for the network first, so that the driver's pods don't delay the cluster's readiness. */
   *#installStorage(spec: ClusterSpec): Task<void> {
+    if (spec.localStorage) {
+      const { localStorageAddOn } = yield* wait(this.#env.load(localStorageModule))
+      yield* this.#install(localStorageAddOn(spec))
+    }
     if (!spec.storage) return
     yield* this.#awaitNetwork(spec)
     yield* wait(this.#env.clock.sleep(extrasDelay, 'kubeadm.extras'))

@@ -68,7 +68,8 @@ export class Readiness {
   hasAddOns(): boolean {
     const [first = ''] = masterNames(this.#spec)
     const installer = this.#sim.machine(first)?.process('kubeadm')
-    return !(this.#spec.ingress || this.#spec.storage) || installer?.status === 'exited'
+    const { ingress, storage, localStorage } = this.#spec
+    return !(ingress || storage || localStorage) || installer?.status === 'exited'
   }
 
   settled(): boolean {

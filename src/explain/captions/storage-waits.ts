@@ -5,6 +5,7 @@ import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { type KubeObject, keyOf } from '../../api/object'
 import { forcedDetachTime } from '../../api/storage/attachments'
 import { claimKeysOf } from '../../api/storage/claims'
+import { provisionerOf } from '../../api/storage/local-provisioners'
 import { formatCount } from '../../lab/explanations/words'
 import { driverWorkloads } from '../../lab/spec/storage-driver'
 import type { StepId } from '../../sim/causes'
@@ -43,6 +44,10 @@ function storageObjectsOf(context: Context<ClusterFacts>): StorageObjects {
       const pods = node ? index.podsOn(node) : index.podsOf(`Deployment ${namespace}/${controller}`)
       return !pods.some((pod) => isReady(pod) && (!node || pod.metadata.labels?.app === plugin))
     },
+    provisionerPods: (name) =>
+      name === facts.storageDriver
+        ? []
+        : [...index.pods.values()].filter((pod) => provisionerOf(pod) === name),
     // The cause record has no Events.
     provisioningError: () => undefined,
     forcedDetachAt: (attachment) => forcedDetachTime(facts.detachWaits(), attachment),

@@ -25,10 +25,14 @@ function claimsText(names: readonly string[]): string {
 }
 
 /** Returns `The disk of claim data was`, or `The disks of 5 claims were`. */
-function disksWere(names: readonly string[]): string {
+function disksWere(names: readonly string[], noun = 'disk'): string {
   const { length } = names
-  return `The ${pluralize(length, 'disk')} of ${claimsText(names)} ${pluralize(length, 'was')}`
+  return `The ${pluralize(length, noun)} of ${claimsText(names)} ${pluralize(length, 'was')}`
 }
+
+/** A directory on a node is no disk. */
+const nounOf = (volume: PersistentVolume | undefined) =>
+  volume?.spec.hostPath || volume?.spec.local ? 'volume' : 'disk'
 
 export function isOutOfService(node: Node | undefined): boolean {
   return node?.spec.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service') ?? false
@@ -82,8 +86,9 @@ export class StorageNarrator implements Narrator {
     const { name, namespace } = claim.metadata
     const { volumeName } = claim.spec
     const isNew = volumeName === `pvc-${claim.metadata.uid}`
+    const noun = nounOf(this.#context.index.get(`PersistentVolume ${volumeName}`))
     const one = isNew
-      ? `A new ${claim.status?.capacity?.storage} disk was provisioned for claim ${name}, which is now Bound.`
+      ? `A new ${claim.status?.capacity?.storage} ${noun} was provisioned for claim ${name}, which is now Bound.`
       : `Claim ${name} was bound to the existing volume ${volumeName}.`
     this.#context.group(`bound ${isNew} ${namespace}`, name, (names) => ({
       tone: 'good',
@@ -92,7 +97,7 @@ export class StorageNarrator implements Narrator {
         names.length === 1
           ? one
           : isNew
-            ? `New disks were provisioned for ${claimsText(names)}, which are now Bound.`
+            ? `New ${noun}s were provisioned for ${claimsText(names)}, which are now Bound.`
             : `Existing volumes were bound to ${claimsText(names)}.`,
       subjects: [subjectOf(claim)],
       namespace,
@@ -128,8 +133,8 @@ export class StorageNarrator implements Narrator {
       context.group(`reclaimed ${namespace}`, name, (names) => ({
         ...base,
         tone: 'warn',
-        reason: 'Disk deleted',
-        text: `${disksWere(names)} deleted with all files, because the reclaim policy is Delete.`,
+        reason: nounOf(volume) === 'disk' ? 'Disk deleted' : 'Volume deleted',
+        text: `${disksWere(names, nounOf(volume))} deleted with all files, because the reclaim policy is Delete.`,
       }))
     } else if (isNewPhase && phase === 'Released' && policy === 'Retain') {
       context.group(`released ${namespace}`, name, (names) => ({

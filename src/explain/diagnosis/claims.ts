@@ -14,6 +14,7 @@ import {
   noProvisioner,
   requestedBytes,
 } from '../../api/storage/claims'
+import { provisionerOf } from '../../api/storage/local-provisioners'
 import { hasAccessModes, matchingVolumes } from '../../api/storage/matching'
 import type { Cause } from '../../lab/diagnosis/causes'
 import type { FieldPath, Source, Verdict } from '../../lab/diagnosis/diagnosis'
@@ -31,6 +32,9 @@ type Claim = PersistentVolumeClaim
 
 /** The driver's pods are ready this long after their node is. */
 const driverStartTime = seconds(90)
+
+const provisionerPodsOf = ({ objects }: DiagnosisContext) =>
+  objects.list<Pod>('Pod').filter(provisionerOf)
 
 function storageObjectsOf(context: DiagnosisContext): StorageObjects {
   const { objects, machinery } = context
@@ -53,6 +57,8 @@ function storageObjectsOf(context: DiagnosisContext): StorageObjects {
       const pods = workload ? objects.podsOf(workload) : []
       return !pods.some((pod) => isReady(pod) && (!node || pod.spec.nodeName === node))
     },
+    provisionerPods: (name) =>
+      context.once(provisionerPodsOf).filter((pod) => provisionerOf(pod) === name),
     provisioningError: (claim) =>
       context
         .latestEvent(claim, ({ reason }) => reason === 'ProvisioningFailed')
@@ -114,6 +120,9 @@ export function claimVerdict(context: DiagnosisContext, claim: Claim): Verdict {
     const isRefused = /InvalidArgument|OutOfRange|ResourceExhausted|not support/.test(error)
     if (!isRefused && !claim.spec.volumeName) return driverVerdict(context) ?? normal
   } else if (!wait.isBlocked) return normal
+  const [provisioner] = objects.provisionerPods?.(storageClass?.provisioner ?? '') ?? []
+  if (provisioner && wait.brief === 'Provisioner is down')
+    return context.inheritFrom(provisioner) ?? normal
   return mismatchVerdict(context, claim, { wait, storageClass })
 }
 

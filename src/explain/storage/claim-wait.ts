@@ -1,6 +1,7 @@
 // Explains why a claim is Pending, in the order of the PV controller's `syncUnboundClaim`.
 import type { PersistentVolumeClaim } from '../../api/generated/core-v1'
 import type { StorageClass } from '../../api/generated/storage-v1'
+import { isReady } from '../../api/machinery/conditions'
 import { keyOf } from '../../api/object'
 import {
   classNameOf,
@@ -9,6 +10,7 @@ import {
   noProvisioner,
   storageAnnotations,
 } from '../../api/storage/claims'
+import { localProvisioners } from '../../lab/spec/spec'
 import {
   blockedWait,
   normalWait,
@@ -102,12 +104,15 @@ function provisionerWait(
   objects: StorageObjects,
 ): StorageWait {
   const waits = `Claim ${claim.metadata.name} waits for the provisioner ${provisioner}`
-  if (objects.isDriverDown(provisioner)) {
-    const next = "The volume is created when the CSI driver's controller runs again."
+  const pods = objects.provisionerPods?.(provisioner) ?? []
+  const isLocal = pods.length > 0
+  if (isLocal ? !pods.some(isReady) : objects.isDriverDown(provisioner)) {
+    const next = `The volume is created when ${isLocal ? 'the provisioner' : "the CSI driver's controller"} runs again.`
     return blockedWait('Provisioner is down', `${waits}, which has no ready pod.`, next)
   }
   const error = objects.provisioningError(claim)
-  if (error) {
+  // The binder's Event about a missing class outlasts the class's creation.
+  if (error && !error.startsWith('storageclass.storage.k8s.io ')) {
     const sentence = `${waits}, which failed with “${error}”.`
     return blockedWait(
       'ProvisioningFailed',
@@ -115,10 +120,12 @@ function provisionerWait(
       'The provisioner tries again, with back-off.',
     )
   }
-  if (!objects.driver(provisioner) && !objects.mayHaveOtherProvisioners) {
-    const sentence = `${waits}. No CSI driver with that name is installed.`
+  if (!isLocal && !objects.driver(provisioner) && !objects.mayHaveOtherProvisioners) {
+    const sentence = localProvisioners.some((name) => name === provisioner)
+      ? `${waits}, which no pod runs.`
+      : `${waits}. No CSI driver with that name is installed.`
     return blockedWait('No provisioner', sentence, createVolume)
   }
   const next = 'The PersistentVolume controller then binds the claim to the new volume.'
-  return normalWait('Provisioning', `${waits} to create a disk.`, next)
+  return normalWait('Provisioning', `${waits} to create a ${isLocal ? 'directory' : 'disk'}.`, next)
 }

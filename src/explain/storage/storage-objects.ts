@@ -27,6 +27,8 @@ export interface StorageObjects {
    * node. False for a driver that the user installed, because its pods can't be identified.
    */
   isDriverDown(driver: string, node?: string): boolean
+  /** Returns the pods of a node-local provisioner, which has no CSIDriver object. */
+  provisionerPods?(provisioner: string): readonly Pod[]
   /** Returns the provisioner's latest error for a claim. Undefined if it has reported none. */
   provisioningError(claim: PersistentVolumeClaim): string | undefined
   /** Returns when a volume is detached from a node by force. Undefined if no such timer runs. */

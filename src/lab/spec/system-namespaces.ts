@@ -9,6 +9,7 @@ export const SYSTEM_NAMESPACES: readonly string[] = [
   INGRESS_NAMESPACE,
   GATEWAY_NAMESPACE,
   'metallb-system',
+  'local-path-storage',
 ]
 
 /** Returns whether a namespace holds cluster infrastructure rather than the user's workloads. */

@@ -17,6 +17,7 @@ import {
   requestedBytes,
   storageAnnotations,
 } from '../../api/storage/claims'
+import { provisionerOf } from '../../api/storage/local-provisioners'
 import { fileServer, storageDriverOf } from '../../lab/spec/storage-driver'
 import { groupBy } from '../../std/group-by'
 import { isPlainObject } from '../../std/plain-object'
@@ -45,7 +46,7 @@ export function claimObstacles(app: App): readonly Obstacle[] {
   const lacksClass = (claim: Claim) =>
     classNameOf(claim) !== '' &&
     !app.find('StorageClass', classNameOf(claim)) &&
-    fitsDisk(app, claim)
+    canProvision(ownProvisioner(app), claim)
   const directories = freeDirectories(app)
   return [
     ...[...groupBy(pending.filter(lacksClass), classNameOf)].map(([name, own]) =>
@@ -79,25 +80,32 @@ function hasVolume(app: App, claim: Claim): boolean {
 
 const sharedModeOf = ({ spec }: Claim) => spec.accessModes?.find((mode) => mode.endsWith('Many'))
 
-/** Whether the cluster's CSI driver could create a disk for a claim. */
-const fitsDisk = (app: App, claim: Claim): boolean =>
-  app.state.spec.storage && !sharedModeOf(claim) && !claim.spec.volumeName && !claim.spec.selector
+/** The provisioner that the cluster was created with. Undefined for none. */
+const ownProvisioner = ({ state: { spec } }: App): string | undefined =>
+  spec.storage ? storageDriverOf(spec).name : spec.localStorage?.provisioner
+
+/** Whether a provisioner could create a volume for a claim. minikube's accepts any access mode. */
+function canProvision(provisioner: string | undefined, claim: Claim): boolean {
+  if (!provisioner || claim.spec.volumeName) return false
+  return provisioner === 'k8s.io/minikube-hostpath' || !(sharedModeOf(claim) || claim.spec.selector)
+}
 
 function classObstacle(app: App, name: string, claims: readonly Claim[]): Obstacle {
-  const isLocal = localProvisioner.test(name)
+  const { storage } = app.state.spec
+  const isLocal = storage && localProvisioner.test(name)
   const storageClass = {
     apiVersion: 'storage.k8s.io/v1',
     kind: 'StorageClass',
     metadata: { name },
-    provisioner: isLocal ? 'kubarium.io/local' : storageDriverOf(app.state.spec).name,
+    provisioner: isLocal ? 'kubarium.io/local' : ownProvisioner(app),
     volumeBindingMode: 'WaitForFirstConsumer',
-    allowVolumeExpansion: true,
+    allowVolumeExpansion: storage,
   }
   const names = listNames(claims.map(({ metadata }) => metadata.name))
   return {
     id: `StorageClass ${name}`,
     title: `StorageClass ${name} doesn't exist.`,
-    detail: `No volume is created for ${names}. ${isLocal ? 'As its name suggests, the new class keeps each volume on one worker.' : "The new class uses this cluster's disks."}`,
+    detail: `No volume is created for ${names}. ${isLocal ? 'As its name suggests, the new class keeps each volume on one worker.' : `The new class uses ${storage ? "this cluster's disks" : 'directories on a node'}.`}`,
     remedy: isMisspelledObject(app, 'StorageClass', name)
       ? undefined
       : { label: 'Create class', lines: [createLine(storageClass)] },
@@ -166,16 +174,18 @@ function unboundObstacle(app: App, claim: Claim, directories: string[]): readonl
   const { name } = claim.metadata
   const { provisioner = noProvisioner, volumeBindingMode } =
     app.find<StorageClass>('StorageClass', classNameOf(claim)) ?? {}
-  const isOurs = app.state.spec.storage && provisioner === storageDriverOf(app.state.spec).name
-  if (isOurs && fitsDisk(app, claim)) return []
+  const isOurs =
+    provisioner === ownProvisioner(app) ||
+    app.all<Pod>('Pod').some((pod) => provisionerOf(pod) === provisioner)
+  if (isOurs && canProvision(provisioner, claim)) return []
   const isLocal = localProvisioner.test(provisioner) && volumeBindingMode === 'WaitForFirstConsumer'
-  if (isLocal && fitsDisk(app, claim)) return localObstacle(claim)
+  if (isLocal && canProvision(ownProvisioner(app), claim)) return localObstacle(claim)
   const mode = sharedModeOf(claim)
   const title =
     !isOurs && provisioner !== noProvisioner
       ? `This cluster lacks the provisioner ${provisioner}.`
-      : mode && app.state.spec.storage
-        ? `The disks here don't offer ${mode}.`
+      : mode && (isOurs || app.state.spec.storage)
+        ? `The ${app.state.spec.storage ? 'disks' : 'local volumes'} here don't offer ${mode}.`
         : `No volume matches the claim ${name}.`
   const path = claim.spec.volumeMode === 'Block' ? undefined : directories.shift()
   return [

@@ -146,7 +146,9 @@ export function explainCluster(spec: ClusterSpec): string {
       ? `It doesn't manage ${ownWorkerCount === 1 ? 'your own worker' : `your ${ownWorkerCount} own workers`}.`
       : '',
     spec.ingress ? '' : 'Without a controller, Ingresses and Gateways get no address.',
-    spec.storage ? '' : 'Without a storage driver, claims need volumes that you create.',
+    spec.storage || spec.localStorage
+      ? ''
+      : 'Without a storage driver, claims need volumes that you create.',
     spec.metrics ? '' : "Without metrics-server, kubectl top and autoscalers don't work.",
     spec.dualStack ? 'Nodes and pods have IPv6 addresses, too. Services get one on request.' : '',
   ]

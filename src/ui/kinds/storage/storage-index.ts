@@ -14,6 +14,7 @@ import {
 } from '../../../api/resources'
 import { forcedDetachTime } from '../../../api/storage/attachments'
 import { claimKeysOf } from '../../../api/storage/claims'
+import { provisionerOf } from '../../../api/storage/local-provisioners'
 import type { StorageObjects } from '../../../explain/storage/storage-objects'
 import { driverWorkloads, storageDriverOf } from '../../../lab/spec/storage-driver'
 import { supports } from '../../session/capabilities'
@@ -118,10 +119,12 @@ export const storageObjectsOf = perSession((session): Derived<StorageObjects> =>
     const pods = [...driverPods.get().values()]
     return new Set(pods.map((pod) => (driverRoleOf(pod) === 'node' ? pod.spec.nodeName : '')))
   })
+  const provisioners = matchingPods(cluster.pods, (pod) => !!provisionerOf(pod))
   const errors = provisioningErrors(session)
   const detachWaits = derive([lab], () => lab.get()?.detachWaits ?? [])
   const tables = [claims, volumes, storageClasses, csiDrivers, nodes, volumeAttachments]
-  return deriveAsIs([...tables, users, driverPods, errors, detachWaits, cluster.access], () => ({
+  const pods = [users, driverPods, provisioners]
+  return deriveAsIs([...tables, ...pods, errors, detachWaits, cluster.access], () => ({
     mayHaveOtherProvisioners: !supports(session, 'xray'),
     claim: (key) => claims.get(key),
     volume: (name) => volumes.get(name),
@@ -134,6 +137,8 @@ export const storageObjectsOf = perSession((session): Derived<StorageObjects> =>
       session.spec.storage &&
       driver === storageDriverOf(session.spec).name &&
       !readyPlaces.get().has(node),
+    provisionerPods: (name) =>
+      [...provisioners.get().values()].filter((pod) => provisionerOf(pod) === name),
     provisioningError: ({ metadata }) => errors.get()[metadata.uid ?? ''],
     forcedDetachAt: (attachment) => forcedDetachTime(detachWaits.get(), attachment),
   }))

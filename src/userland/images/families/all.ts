@@ -13,6 +13,7 @@ import { nginxImages } from './nginx'
 import { nodeSampleImages } from './node-samples'
 import { podNetworkImages } from './pod-networks'
 import { podinfoImages } from './podinfo'
+import { provisionerImages } from './provisioners'
 import { sampleImages } from './samples'
 import { shellImages } from './shells'
 import { storeImages } from './stores'
@@ -39,6 +40,7 @@ export const nonReleaseImages: readonly CatalogueEntry[] = [
   ...shellImages,
   ...storeImages,
   ...podNetworkImages,
+  ...provisionerImages,
   ...toolImages,
   traefikImage,
   ...webImages,
