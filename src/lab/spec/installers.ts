@@ -47,3 +47,7 @@ const installers: { readonly [name in InstallerName]: Installer } = {
 /** Undefined if the spec names none. */
 export const installerOf = ({ installer }: ClusterSpec): Installer | undefined =>
   installer && installers[installer]
+
+/** Whether ordinary pods run on the masters from the start. */
+export const hasUntaintedMasters = (spec: ClusterSpec): boolean =>
+  installerOf(spec)?.taintsMasters(spec) === false

@@ -31,11 +31,12 @@ export function fieldsOfNodes(nodes: readonly ListedNode[]): Pick<ClusterSpec, D
   }
 }
 
-/** Describes a cluster's size: `3 masters, 3 workers`, or `50 copied nodes`. */
-export const describeSize = ({ nodes, masters, workers }: ClusterSpec): string =>
-  nodes
-    ? formatCount(nodes.length, 'copied node')
-    : `${formatCount(masters, 'master')}, ${formatCount(workers, 'worker')}`
+/** Describes a cluster's size: `3 masters, 3 workers`, `kind, 1 node` or `50 copied nodes`. */
+export function describeSize({ nodes, masters, workers, installer }: ClusterSpec): string {
+  if (nodes) return formatCount(nodes.length, 'copied node')
+  if (installer) return `${installer}, ${formatCount(masters + workers, 'node')}`
+  return `${formatCount(masters, 'master')}, ${formatCount(workers, 'worker')}`
+}
 
 /**
  * The host names and addresses that have a fixed meaning in the simulated network. Its other

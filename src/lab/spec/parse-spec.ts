@@ -13,7 +13,8 @@ import {
   time,
   validateFields,
 } from '../commands/checks'
-import { fieldsOfNodes } from './listed-nodes'
+import { installerConflict } from './installer-limits'
+import { fieldsOfNodes, isReservedNodeName } from './listed-nodes'
 import { validateNodes } from './parse-nodes'
 import {
   type ClusterSpec,
@@ -52,6 +53,16 @@ const nodeIp: Check = (value) =>
   /^(172\.(1[6-9]|2\d|30)\.\d|192\.168\.[1-9]\d)\.[1-9]\d?$/.test(value)
     ? undefined
     : 'must be a low address of a private network, such as "192.168.49.2" or "172.18.0.2"'
+/** A node's name has at most 63 characters, and kind appends `-control-plane2`. */
+const clusterNameLengthMax = 48
+/** minikube gives its first node this name, so no other machine may have it. */
+const clusterName: Check = (value) =>
+  typeof value === 'string' &&
+  value.length <= clusterNameLengthMax &&
+  /^(?!(outside|lb-1|any-worker)$)[a-z0-9]([-a-z0-9]*[a-z0-9])?$/.test(value) &&
+  !isReservedNodeName(value)
+    ? undefined
+    : `must be up to ${clusterNameLengthMax} lowercase letters, digits and "-", and not a reserved host name`
 
 const groupsMax = 6
 /**
@@ -118,7 +129,7 @@ const checks: Checks & { readonly [field in Exclude<keyof ClusterSpec, 'nodes'>]
   exam: optional(boolean),
   calls: optional(boolean),
   installer: optional(oneOf(...installerNames)),
-  clusterName: optional(label),
+  clusterName: optional(clusterName),
   firstNodeIp: optional(nodeIp),
   directApi: optional(boolean),
   localStorage: optional(fields({ className: label, provisioner: oneOf(...localProvisioners) })),
@@ -136,8 +147,14 @@ export function parseSpec(value: unknown): ParsedSpec {
   if (!isPlainObject(value)) return { ok: false, error: 'spec must be an object' }
   if (value.nodes !== undefined) return parseSpecWithNodes(value)
   const spec = { ...defaultSpec, ...value }
-  const error = validateFields('spec', spec, checks, 'nodes')
+  const error = validateFields('spec', spec, checks, 'nodes') ?? installerError(spec)
   return error ? { ok: false, error } : { ok: true, spec }
+}
+
+function installerError(spec: ClusterSpec): string | undefined {
+  const conflict = installerConflict(spec)
+  const cluster = spec.installer ? `A ${spec.installer} cluster` : 'A cluster with firstNodeIp'
+  return conflict && `${cluster} can't have ${conflict}`
 }
 
 /** The fields that follow from `nodes` may be omitted, and must agree with it otherwise. */
@@ -152,6 +169,7 @@ function parseSpecWithNodes(value: { readonly [field: string]: unknown }): Parse
     }
   }
   const spec = { ...defaultSpec, ...value, ...derived }
-  const error = validateFields('spec', spec, { ...checks, zones: anything }, 'nodes')
+  const error =
+    validateFields('spec', spec, { ...checks, zones: anything }, 'nodes') ?? installerError(spec)
   return error ? { ok: false, error } : { ok: true, spec }
 }

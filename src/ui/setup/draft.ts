@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { installerConflict, withoutInstaller } from '../../lab/spec/installer-limits'
 import { formatNodeGroup, parseNodeGroups } from '../../lab/spec/node-groups'
 import { presets, specOf } from '../../lab/spec/presets'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec/spec'
@@ -26,6 +27,8 @@ export interface SetupForm {
   readonly errors: { readonly [field in keyof RawInput]: string | undefined }
   /** The ID of the preset that the draft equals. Undefined if it equals none. */
   readonly preset?: string
+  /** Says why the draft has lost its installer. Undefined if it hasn't. */
+  readonly note?: string
   readonly isInvalid: boolean
   change(changes: Partial<ClusterSpec>): void
   changeRawInput(changes: Partial<RawInput>): void
@@ -56,10 +59,12 @@ export function useDraft(current: ClusterSpec): SetupForm {
   const [spec, setSpec] = useState(start)
   const [rawInput, setRawInput] = useState(() => rawInputOf(start))
   useEffect(() => () => setupStore(page).setState({ preset: undefined }), [])
-  const zones = parseZones(rawInput.zones)
+  const conflict = installerConflict(spec)
+  const sound = conflict ? withoutInstaller(spec) : spec
+  const zones = sound.installer && rawInput.zones.trim() === '' ? [] : parseZones(rawInput.zones)
   const groups = parseNodeGroups(rawInput.groups)
   const areGroupsInvalid = typeof groups === 'string'
-  const draft = { ...spec, zones, nodeGroups: areGroupsInvalid ? [] : groups }
+  const draft = { ...sound, zones, nodeGroups: areGroupsInvalid ? [] : groups }
   const errors = { zones: validateZoneNames(zones), groups: areGroupsInvalid ? groups : undefined }
   const hasBadQuantity = quantities.some((field) => validateSpecQuantity(field, draft[field]))
   const resetTo = (next: ClusterSpec) => {
@@ -70,6 +75,9 @@ export function useDraft(current: ClusterSpec): SetupForm {
     draft,
     rawInput,
     errors,
+    note:
+      conflict &&
+      `With ${conflict}, the cluster is no longer like ${spec.installer ?? 'its preset'}.`,
     preset: presets.find((preset) => isSame(specOf(preset, draft.seed), draft))?.id,
     isInvalid: hasBadQuantity || errors.zones !== undefined || areGroupsInvalid,
     change: (changes) => {

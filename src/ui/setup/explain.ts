@@ -1,6 +1,7 @@
 // The sentences in the New cluster dialog that explain the consequences of the chosen spec.
 
-import { type ClusterSpec, isExam, managedOf } from '../../lab/spec/spec'
+import { hasUntaintedMasters } from '../../lab/spec/installers'
+import { type ClusterSpec, hasApiBalancer, isExam, managedOf } from '../../lab/spec/spec'
 import { capitalize } from '../base/words'
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven']
@@ -133,13 +134,17 @@ const providerExplanations = {
 export function explainCluster(spec: ClusterSpec): string {
   const { masters, workers, ownWorkers, zones, latencyMicros, edgeLatencyMicros } = spec
   const ownWorkerCount = Math.min(ownWorkers, workers)
+  const isUntainted = hasUntaintedMasters(spec)
   const lines = [
     isExam(spec) ? 'The terminal is on controlplane.' : '',
-    explainWorkers(workers),
+    isUntainted
+      ? `Your pods run on the ${masters > 1 ? 'masters' : 'master'}${workers > 0 ? ', too' : ''}.`
+      : '',
+    isUntainted && workers <= 1 ? '' : explainWorkers(workers),
     spec.hosted || spec.etcdMachines > 0 || edgeLatencyMicros > 0
       ? ''
       : explainZones(masters, zones),
-    explainLatency(masters, latencyMicros),
+    hasApiBalancer(spec) ? explainLatency(masters, latencyMicros) : '',
     edgeLatencyMicros > 0 ? 'Workers that lose their connection keep running their pods.' : '',
     providerExplanations[spec.provider],
     spec.provider === 'cloud' && ownWorkerCount > 0

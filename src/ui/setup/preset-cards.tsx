@@ -5,7 +5,17 @@ import { type Preset, presetGroups, presets } from '../../lab/spec/presets'
 import { RadioButtons } from '../base/controls/fields'
 
 /** The presets that the dialog shows before the user asks for more. */
-const COMMON_IDS = ['default', 'single', 'five', 'zones', 'gke', 'exam']
+const COMMON_IDS = [
+  'default',
+  'single',
+  'five',
+  'zones',
+  'gke',
+  'exam',
+  'minikube',
+  'kind',
+  'killercoda',
+]
 
 /** The presets of managed clusters. They share one card, which has the first one's id. */
 const managedPresets = presets.filter(({ spec }) => spec.hosted)
@@ -34,11 +44,11 @@ export function PresetCards({ chosen, onChoose }: Props) {
         aria-label="Preset"
         value={chosenCard ?? null}
         onChange={onChoose}
-        className="grid gap-x-5 gap-y-2 min-[700px]:grid-cols-3"
+        className={`gap-x-5 ${showsAll ? '-mb-2 min-[700px]:columns-3' : 'grid gap-y-2 min-[700px]:grid-cols-3'}`}
       >
         {showsAll
           ? presetGroups.map((group) => (
-              <div key={group.title} className="flex flex-col gap-1">
+              <div key={group.title} className="flex break-inside-avoid flex-col gap-1 pb-2">
                 <Label className="px-2.5 text-xs font-medium text-muted">{group.title}</Label>
                 {group.presets.map(cardOf)}
               </div>

@@ -79,3 +79,16 @@ it('starts a cluster whose provider hosts and hides the masters', async () => {
   await page.press('{Enter}')
   expect(page.text('notice')).toContain('Load balancers: 0')
 })
+
+it("recognizes a course's preset, and drops its fields where they can't work", async () => {
+  await choosePreset('killercoda')
+  await choosePreset('minikube')
+  expect(page.text('set-up')).not.toMatch(/are tainted|storage driver|terminal is on/)
+  await clickButton('Start cluster')
+  expect(page.session.spec).toMatchObject({ installer: 'minikube', zones: [] })
+  await page.choose('cluster-chip', 'new-cluster')
+  expect(form().select('[data-preset="minikube"]').dataset.selected).toBe('true')
+  await page.fill(form().role('textbox', 'Workers'), '200')
+  await page.press('{Tab}')
+  expect(page.text('set-up')).toContain('no longer like minikube')
+})

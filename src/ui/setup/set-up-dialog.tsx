@@ -58,7 +58,7 @@ function describeLoss({ cluster }: Session): string {
 }
 
 /** The inputs for the number of masters and workers, and the explanation of the whole spec. */
-function Sizes({ form: { draft, change } }: { readonly form: SetupForm }) {
+function Sizes({ form: { draft, change, note } }: { readonly form: SetupForm }) {
   return (
     <div className="grid items-center gap-x-4 gap-y-3 min-[700px]:grid-cols-[140px_140px_1fr]">
       <NumberInput
@@ -79,6 +79,7 @@ function Sizes({ form: { draft, change } }: { readonly form: SetupForm }) {
         className="min-h-[54px] rounded-lg bg-grey-soft px-3 py-2 text-[13px] text-muted"
         role="status"
       >
+        {note && <p className="font-medium text-amber">{note}</p>}
         <Explanation>
           <p data-testid="quorum">{explainQuorum(draft)}</p>
           <p>{explainCluster(draft)}</p>
