@@ -1,6 +1,7 @@
 import { longWait } from '../explain/captions/bottlenecks'
 import type { ClusterFacts } from '../explain/captions/cluster-facts'
 import { Narration } from '../explain/captions/narration'
+import { hasUntaintedMasters } from '../lab/spec/installers'
 import { storageDriverOf } from '../lab/spec/storage-driver'
 import type { MachineRole } from '../lab/state'
 import type { Cluster } from './cluster'
@@ -27,6 +28,7 @@ function factsOf(cluster: Cluster): ClusterFacts {
   return {
     epochMs: sim.epochMs,
     masterCount: spec.masters,
+    hasUntaintedMasters: hasUntaintedMasters(spec),
     storageDriver: spec.storage ? storageDriverOf(spec).name : undefined,
     objects: () => cluster.objects(),
     countMachines() {

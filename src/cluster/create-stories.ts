@@ -3,16 +3,16 @@ import { Stories } from '../explain/stories/stories'
 import type { Topology } from '../explain/stories/topology'
 import type { Diagnosis } from '../lab/diagnosis/diagnosis'
 import type { ActionReport } from '../lab/explanations/result'
-import type { ClusterSpec } from '../lab/spec/spec'
+import { type ClusterSpec, hasApiBalancer } from '../lab/spec/spec'
 import type { CauseStep } from '../sim/causes'
-import { apiEndpointName, masterNames, outsideName } from './addresses'
+import { balancerName, masterNames, outsideName } from './addresses'
 import type { Cluster } from './cluster'
 import { memberOn } from './etcd-members'
 
 export function topologyOf(spec: ClusterSpec): Topology {
   return {
     userMachine: outsideName(spec),
-    balancer: apiEndpointName(spec),
+    balancer: hasApiBalancer(spec) ? balancerName(spec) : undefined,
     masters: masterNames(spec),
     hasWorkers: spec.workers > 0,
     isEtcdStacked: spec.etcdMachines === 0,

@@ -290,8 +290,8 @@ export interface MachineState {
   readonly id: string
   readonly role: MachineRole
   /**
-   * True for a real cluster's master that has no taint to keep ordinary pods away, as in minikube
-   * and k3s. Undefined otherwise.
+   * True for a master that has no taint to keep ordinary pods away, as in minikube and k3s. In
+   * the simulator, it describes how the master was installed. Undefined otherwise.
    */
   readonly runsWorkloads?: true
   readonly power: Power

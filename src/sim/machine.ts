@@ -29,6 +29,8 @@ export interface MachineSpec {
   readonly zone?: string
   /** The machine's role, such as master or worker. The simulation kernel ignores it. */
   readonly role?: string
+  /** True for a master that is a worker too. The simulation kernel ignores it. */
+  readonly runsWorkloads?: true
   /**
    * True if the user owns the machine instead of renting it from the cloud provider. The simulation
    * kernel ignores it.

@@ -10,6 +10,8 @@ import { journalText } from '../../cli/login/journal-text'
 import { sshd } from '../../cli/login/sshd'
 import { type Systemd, systemdName } from '../../cli/login/systemd'
 import type { LabCommand } from '../../lab/commands/commands'
+import { actsAsWorker } from '../../lab/machine-roles'
+import { hasUntaintedMasters } from '../../lab/spec/installers'
 import { zoneOfNode } from '../../lab/spec/listed-nodes'
 import {
   type ClusterSpec,
@@ -483,7 +485,11 @@ export function masterMachine(sim: Simulation, deps: MachineDeps, number: number
     files,
     isNeeded: !spec.hosted,
   }
-  return { ...machine(sim, node.name, node.ip, units, disk), ...roleFields('master', node) }
+  return {
+    ...machine(sim, node.name, node.ip, units, disk),
+    ...roleFields('master', node),
+    ...(hasUntaintedMasters(spec) && { runsWorkloads: true }),
+  }
 }
 
 /** An external etcd machine. It runs one member under systemd, and isn't a Node. */
@@ -514,7 +520,7 @@ export function etcdMachine(sim: Simulation, deps: MachineDeps, member: number):
  */
 export function entryIps(sim: Simulation, { hosted }: ClusterSpec, clientIp: string): string[] {
   const withRole = (role: string) => sim.machines.filter(({ spec }) => spec.role === role)
-  const workers = withRole('worker')
+  const workers = sim.machines.filter(({ spec }) => actsAsWorker(spec))
   const nodes = workers.length > 0 || hosted ? workers : withRole('master')
   const client = sim.machine(clientIp) as Machine
   const { links } = sim

@@ -1,6 +1,7 @@
 // Collects the components' deadlines for the page's countdowns, without affecting the run. Every
 // Lease always has a deadline, so only those that may be missed count: a healthy cluster has none.
 import type { Deadline } from '../../api/deadline'
+import { apiEndpointOf } from '../../lab/machine-roles'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import type { MachineState } from '../../lab/state'
 import { Kubelet } from '../../node/kubelet/kubelet'
@@ -36,19 +37,19 @@ export function pendingDeadlines(
   ]
 }
 
-/** Returns the machines that are removed, run no kubelet, or can't reach the API's load balancer. */
+/** Returns the machines that are removed, run no kubelet, or can't reach the API's endpoint. */
 function disconnectedMachines(
   sim: Simulation,
   machines: readonly MachineState[],
 ): readonly string[] {
-  const balancers = machines.filter(({ role }) => role === 'load-balancer')
+  const endpoint = apiEndpointOf(machines)
   const isConnected = ({ id, processes, links }: MachineState) => {
     const isOpen = (to: MachineState) =>
       to.power === 'on' && (links.length + to.links.length === 0 || !isLinkCut(sim, id, to.id))
     const hasKubelet = processes.some(
       ({ name, state }) => name === 'kubelet' && state === 'running',
     )
-    return hasKubelet && (balancers.length === 0 || balancers.some(isOpen))
+    return hasKubelet && (!endpoint || endpoint.id === id || isOpen(endpoint))
   }
   const removed = sim.everyMachine.filter(({ id, power }) => power === 'off' && !sim.machine(id))
   return [...removed, ...machines.filter((machine) => !isConnected(machine))].map(({ id }) => id)

@@ -154,6 +154,7 @@ function computeState(
   return {
     id,
     role: (spec.role as MachineRole | undefined) ?? 'client',
+    ...(spec.runsWorkloads && { runsWorkloads: true }),
     power,
     ip,
     ...(spec.zone === undefined ? {} : { zone: spec.zone }),

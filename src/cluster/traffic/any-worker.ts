@@ -1,5 +1,6 @@
 // Node ports as a client outside sees them: at one machine's address, or at the host `any-worker`.
 
+import { actsAsWorker } from '../../lab/machine-roles'
 import { parseUrl } from '../../node/network/url'
 import type { Machine } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'
@@ -14,7 +15,7 @@ import { serviceRulesOf } from './request-observer'
 export function chooseWorker(client: Machine, port: number, turn: number): Machine | undefined {
   const { machines, links } = client.sim
   const withRole = (role: string) => machines.filter(({ spec }) => spec.role === role)
-  const workers = withRole('worker')
+  const workers = machines.filter(({ spec }) => actsAsWorker(spec))
   const nodes = workers.length > 0 ? workers : withRole('master')
   const healthy = nodes.filter((node) => {
     const rule = serviceRulesOf(node)?.byNodePort(port, 'TCP')
@@ -35,6 +36,6 @@ export function findMachineOff(sim: Simulation, url: string): string | undefined
   const machine = sim.machine(host)
   if (!machine || machine.alive) return undefined
   const hasPort = (other: Machine) =>
-    other.spec.role === 'worker' && serviceRulesOf(other)?.byNodePort(port, 'TCP')
+    actsAsWorker(other.spec) && serviceRulesOf(other)?.byNodePort(port, 'TCP')
   return sim.machines.some(hasPort) ? machine.id : undefined
 }

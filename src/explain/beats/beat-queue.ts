@@ -190,8 +190,9 @@ export class BeatQueue {
     }
     if (write && step.actor === 'user') {
       const [accepting = actor] = server
-      const balancer = { type: 'machine', machine: topology.balancer } as const
-      if (decision.topic !== 'store') return [accepting, [actor, balancer, accepting]]
+      const { balancer } = topology
+      const via: Place[] = balancer ? [{ type: 'machine', machine: balancer }] : []
+      if (decision.topic !== 'store') return [accepting, [actor, ...via, accepting]]
       const { leader, confirmedBy } = write.commit
       const member = leader ? processPlace(leader, 'etcd') : etcdOf(write, topology)
       const followers = confirmedBy.filter((machine) => machine !== leader)

@@ -32,6 +32,7 @@ export interface Visit {
 export interface ClusterFacts {
   readonly epochMs: number
   readonly masterCount: number
+  readonly hasUntaintedMasters: boolean
   /** The name of the CSI driver that the cluster came with. Undefined if it has none. */
   readonly storageDriver?: string | undefined
   /** Returns the stored objects. */

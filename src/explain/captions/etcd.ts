@@ -55,7 +55,8 @@ export class EtcdNarrator implements Narrator {
       role === 'down' || reachableVotes(etcd, machine) <= 1 ? machine : [],
     )
     const cause = isSplit ? 'No side of the network has a majority' : outageCause(facts, etcd)
-    const text = `${cause}, so etcd has no quorum (${left}, ${needed} needed). Nothing can be changed, but apps keep running.`
+    const apps = facts.hasUntaintedMasters ? '' : ', but apps keep running'
+    const text = `${cause}, so etcd has no quorum (${left}, ${needed} needed). Nothing can be changed${apps}.`
     const words = { text, subjects: machineSubjects(lost) }
     const outage = this.#outage
     const isSameAction = outage !== undefined && now - outage.captionAt < sameAction

@@ -23,7 +23,10 @@ function userPodsOn({ index }: Context, node: string): readonly Pod[] {
 
 /** Whether any worker's Node is Ready. True for a real cluster, whose workers aren't known. */
 function hasReadyWorker({ facts, index }: Context): boolean {
-  return facts?.machinesOf('worker').some((worker) => isReady(index.node(worker))) ?? true
+  const workers = facts?.hasUntaintedMasters
+    ? facts.machinesOf('master', 'worker')
+    : facts?.machinesOf('worker')
+  return workers?.some((worker) => isReady(index.node(worker))) ?? true
 }
 
 /** Returns the user's pods on a node that their controllers would replace after an eviction. */

@@ -204,8 +204,11 @@ export class Narration {
     const context = this.#context
     const { facts } = context
     const masters = formatCount(facts.masterCount, 'master')
-    const workers = formatCount(facts.countMachines().workers, 'worker')
-    const text = `The cluster is ready: ${masters}, ${workers}.`
+    const { workers, nodes } = facts.countMachines()
+    const size = facts.hasUntaintedMasters
+      ? formatCount(nodes, 'node')
+      : `${masters}, ${formatCount(workers, 'worker')}`
+    const text = `The cluster is ready: ${size}.`
     context.isMuted = false
     context.add({ tone: 'good', reason: 'Ready', mark: 'recovery', text })
   }

@@ -2,6 +2,7 @@
 
 import type { Cause } from '../../lab/diagnosis/causes'
 import type { Source, Verdict } from '../../lab/diagnosis/diagnosis'
+import { apiEndpointOf } from '../../lab/machine-roles'
 import { isCutBetween, type Quorum, quorumOf, voters } from '../../lab/quorum'
 import type { MachineRole } from '../../lab/state'
 import { seconds } from '../../sim/time'
@@ -22,7 +23,8 @@ export interface ControlPlane {
   readonly scheduler?: Verdict | undefined
   /** The masters whose API servers can write, or soon will. */
   readonly masters: readonly string[]
-  readonly balancer?: string | undefined
+  /** The load balancer, or else the only master. Undefined in a real cluster. */
+  readonly endpoint?: string | undefined
 }
 
 const roles = {
@@ -75,7 +77,7 @@ function examine(context: DiagnosisContext): ControlPlane {
   const leadership = leaderOf('kube-controller-manager', 'kube-scheduler')
   const verdict =
     (api && leadership?.state !== 'stuck' ? api : worst([api, leadership])) ??
-    unlessTooSlow(context, clientVerdict(context, machinery, balancer))
+    unlessTooSlow(context, clientVerdict(context, machinery))
   const part = (one: Verdict | undefined) => inherit(one, 'control-plane')
   return {
     verdict: verdict ?? remarkOn(context, quorum),
@@ -84,7 +86,7 @@ function examine(context: DiagnosisContext): ControlPlane {
     controllers: part(leaderOf('kube-controller-manager')),
     scheduler: part(leaderOf('kube-scheduler')),
     masters,
-    balancer,
+    endpoint: apiEndpointOf(state.machines)?.id,
   }
 }
 
@@ -117,7 +119,11 @@ function etcdVerdict(
   const masters = idsOf(machinery, 'master')
   if (masters.every((id) => context.machine(id)?.isReset)) return stuck({ type: 'mastersReset' })
   if (!masters.some((id) => willHavePower(context, id))) {
-    return stuck({ type: 'mastersOff', count: masters.length }, machineSource(masters[0] ?? ''))
+    const cause = { type: 'mastersOff', count: masters.length } as const
+    return stuck(
+      { ...cause, ...podsStoppedWithMasters(machinery) },
+      machineSource(masters[0] ?? ''),
+    )
   }
   if (voters(state).some(({ isOutOfSpace }) => isOutOfSpace)) return stuck({ type: 'etcdFull' })
   if (holds) return leader ? undefined : waiting({ type: 'electing' }, 'election')
@@ -132,6 +138,14 @@ function etcdVerdict(
   if (willHaveQuorum) return waiting(cause, 'quorum')
   const [machine] = [...off, ...stopped]
   return stuck(cause, machine ? machineSource(machine) : cutLink(context, hosts, hosts))
+}
+
+/** Returns which of the user's pods stop with the masters. Undefined if the masters are tainted. */
+function podsStoppedWithMasters({ state }: Machinery) {
+  if (!state.machines.some(({ runsWorkloads }) => runsWorkloads)) return undefined
+  return {
+    stoppedPods: state.machines.some(({ role }) => role === 'worker') ? 'own' : 'all',
+  } as const
 }
 
 function serverVerdict(context: DiagnosisContext, masters: readonly string[]): Verdict | undefined {
@@ -190,14 +204,12 @@ function leaderVerdict(
 }
 
 /** Checks the user's own way to the API, which also fails for reasons that no machine shows. */
-function clientVerdict(
-  context: DiagnosisContext,
-  machinery: Machinery,
-  balancer: string | undefined,
-): Verdict | undefined {
-  const { api } = machinery.state
-  const link = cutLink(context, idsOf(machinery, 'client'), balancer ? [balancer] : [])
-  if (link) return stuck({ type: 'clientCutOff' }, link)
+function clientVerdict(context: DiagnosisContext, machinery: Machinery): Verdict | undefined {
+  const { api, machines } = machinery.state
+  const endpoint = apiEndpointOf(machines)
+  const link = cutLink(context, idsOf(machinery, 'client'), endpoint ? [endpoint.id] : [])
+  const master = endpoint?.role === 'master' ? { master: endpoint.id } : {}
+  if (link) return stuck({ type: 'clientCutOff', ...master }, link)
   if (api?.state !== 'silent') return undefined
   return context.now < Math.max(api.since, machinery.disturbedAt()) + reconnectTime
     ? waiting({ type: 'apiSilent' }, 'boot')

@@ -7,6 +7,7 @@ import { serviceSelects } from '../../api/machinery/service-selector'
 import { keyOf } from '../../api/object'
 import type { Cause } from '../../lab/diagnosis/causes'
 import type { Verdict } from '../../lab/diagnosis/diagnosis'
+import { actsAsWorker, onlyNodeOf } from '../../lab/machine-roles'
 import { statedDelay } from './containers'
 import type { DiagnosisContext } from './context'
 import { controlPlaneOf, cutLink } from './control-plane'
@@ -86,8 +87,8 @@ function withReceiver(
 export function nodeViews(context: DiagnosisContext): { connected: string[]; outdated: string[] } {
   const views = { connected: [] as string[], outdated: [] as string[] }
   for (const machine of context.machinery?.state.machines ?? []) {
-    const { id, role, power } = machine
-    if (role !== 'worker' || power !== 'on') continue
+    const { id, power } = machine
+    if (!actsAsWorker(machine) || power !== 'on') continue
     // A worker gets no requests before its first rules.
     if (!context.machinery?.slicesOn(id, 'default/kubernetes').length) continue
     if (isIsolated(context, machine)) continue
@@ -169,6 +170,9 @@ function deadVerdict(
   trouble: Verdict | undefined,
 ): Verdict {
   const { api, controllers } = controlPlaneOf(context)
+  const onlyNode = onlyNodeOf(context.machinery?.state.machines ?? [])
+  if (trouble && onlyNode && ['off', 'booting'].includes(onlyNode.power))
+    return { ...trouble, cause: { type: 'onlyNodeDown', machine: onlyNode.id } }
   const isSilent = trouble?.state === 'stuck' && isReady(context.node(machine))
   const wait = isSilent ? notReadyWait(context, machine) : ({ type: 'controller' } as const)
   const isRemoved = api?.state !== 'stuck' && controllers?.state !== 'stuck' && !!wait

@@ -7,6 +7,7 @@ import { isPodActive } from '../../api/machinery/pod-phase'
 import { selectorMatches } from '../../api/machinery/selectors'
 import type { Cause } from '../../lab/diagnosis/causes'
 import type { Verdict, Wait } from '../../lab/diagnosis/diagnosis'
+import { peerFilter } from '../../lab/machine-roles'
 import type { MachineState } from '../../lab/state'
 import { seconds } from '../../sim/time'
 import type { DiagnosisContext } from './context'
@@ -124,7 +125,7 @@ function processVerdict(
 /** Returns why a machine's kubelet and kube-proxy can't reach the API. Undefined if they can. */
 export function apiAccess(context: DiagnosisContext, machine: MachineState): Verdict | undefined {
   const { id, role } = machine
-  const { api, store, masters, balancer } = controlPlaneOf(context)
+  const { api, store, masters, endpoint } = controlPlaneOf(context)
   const cause: Cause = { type: 'cutOff', machine: id, isNodeReady: isReady(context.node(id)) }
   if (role === 'master') {
     // A master's kubelet uses the local API server.
@@ -132,7 +133,7 @@ export function apiAccess(context: DiagnosisContext, machine: MachineState): Ver
     if (link) return stuck(cause, isIsolated(context, machine) ? machineSource(id) : link)
     return store ?? processVerdict(context, id, ['kube-apiserver'])
   }
-  const link = cutLink(context, [id], balancer ? [balancer] : [])
+  const link = cutLink(context, [id], endpoint ? [endpoint] : [])
   if (!link || (api?.state === 'stuck' && !isIsolated(context, machine))) return api
   return stuck(cause, isIsolated(context, machine) ? machineSource(id) : link)
 }
@@ -140,21 +141,23 @@ export function apiAccess(context: DiagnosisContext, machine: MachineState): Ver
 /** Whether a machine reaches no other machine of the cluster. */
 export function isIsolated(context: DiagnosisContext, { id }: MachineState): boolean {
   const cut = context.once(cutPeers).get(id)
-  const isApart = (other: MachineState) =>
-    other.id === id || other.role === 'client' || cut?.has(other.id)
-  return cut !== undefined && (context.machinery?.state.machines ?? []).every(isApart)
+  if (!cut) return false
+  const { machines = [] } = context.machinery?.state ?? {}
+  const isPeer = peerFilter(machines)
+  const isApart = (other: MachineState) => other.id === id || !isPeer(other) || cut.has(other.id)
+  return machines.every(isApart)
 }
 
 /**
  * Returns the wait until a lost machine's Node is NotReady. Undefined if it stays Ready, because only
- * the way back from the load balancer is cut, and its heartbeats still arrive.
+ * the way back from the API's endpoint is cut, and its heartbeats still arrive.
  */
 export function notReadyWait(context: DiagnosisContext, id: string): Wait | undefined {
-  const { balancer = '' } = controlPlaneOf(context)
+  const { endpoint = '' } = controlPlaneOf(context)
   const isCut = (from: string, to: string) =>
     context.machine(from)?.links.some((link) => link.to === to && link.state === 'cut')
-  const sends = outlookOf(context, id, 'kubelet') === 'running' && !isCut(id, balancer)
-  if (!sends || !isCut(balancer, id)) {
+  const sends = outlookOf(context, id, 'kubelet') === 'running' && !isCut(id, endpoint)
+  if (!sends || !isCut(endpoint, id)) {
     return { type: 'nodeNotReady', until: context.deadline('nodeNotReady', id) }
   }
   const disturbedAt = context.machinery?.disturbedAt() ?? Number.NEGATIVE_INFINITY

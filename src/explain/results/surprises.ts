@@ -5,6 +5,7 @@ import { controllerOf } from '../../api/object'
 import { machineNames, machineOf } from '../../lab/diagnosis/alarms'
 import { type Diagnosis, entryOf } from '../../lab/diagnosis/diagnosis'
 import { formatCount } from '../../lab/explanations/words'
+import { actsAsWorker } from '../../lab/machine-roles'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { Facts } from '../diagnosis/facts'
 import type { ActionGroup } from './action-group'
@@ -64,7 +65,7 @@ function emptyWorkers(group: ActionGroup, diagnosis: Diagnosis, facts: Facts): s
     ...group.changesBy('uncordoned').map(({ object }) => object.metadata.name),
   ])
   const empty = (machinery?.state.machines ?? [])
-    .filter(({ id, role }) => role === 'worker' && returned.has(id))
+    .filter((machine) => actsAsWorker(machine) && returned.has(machine.id))
     .map(({ id }) => id)
     .filter((id) => !objects.podsOn(id).some(isServing))
     .filter((id) => !objects.get<Node>('Node', id)?.spec?.unschedulable)

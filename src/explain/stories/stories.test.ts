@@ -6,6 +6,7 @@ import { type Cause, CauseRecord, type StepAction, unknownCause } from '../../si
 import { changesMax } from './field-changes'
 import { rowsMax } from './followed-story'
 import { Stories } from './stories'
+import type { Topology } from './topology'
 import { whyRowsMax } from './why-rows'
 
 const topology = {
@@ -25,9 +26,9 @@ const object = (kind: string, name: string, fields: object = {}): KubeObject => 
 })
 
 /** A cause record that the test fills by hand. */
-function setUp(capacity?: number) {
+function setUp(capacity?: number, machines: Topology = topology) {
   const record = new CauseRecord(() => record.lastId, capacity)
-  const stories = new Stories(record, topology)
+  const stories = new Stories(record, machines)
   const add = (action: StepAction, cause: Cause) => record.within(cause, () => record.add(action))
   const write = (actor: string, cause: Cause, after: KubeObject, before?: KubeObject) => {
     const commit = {
@@ -228,6 +229,12 @@ describe('the details of a write', () => {
     )?.written
     expect(written).toHaveLength(changesMax + 1)
     expect(JSON.stringify(written).length).toBeLessThan(12_000)
+  })
+
+  it('name no load balancer where there is none', () => {
+    const { write, details } = setUp(undefined, { ...topology, balancer: undefined })
+    const { messages } = details(write('user', unknownCause, object('Deployment', 'web'))) ?? {}
+    expect(messages?.[0]?.text).toBe('You sent the request to the API server on master-1.')
   })
 
   it('list the messages from the client to the watchers that acted', () => {

@@ -4,8 +4,8 @@ import type { Micros } from '../../sim/time'
 export interface Topology {
   /** The machine that stands for the user's computer. */
   readonly userMachine: string
-  /** The machine of the load balancer in front of the API servers. */
-  readonly balancer: string
+  /** The machine of the load balancer in front of the API servers. Undefined if there is none. */
+  readonly balancer: string | undefined
   readonly masters: readonly string[]
   readonly hasWorkers: boolean
   /** Whether each API server uses the etcd member on its own machine. */

@@ -39,6 +39,10 @@ function requestMessages(step: CauseStep, { apiServer }: Write, topology: Topolo
       },
     ]
   }
+  if (!topology.balancer) {
+    const text = `${title} sent the request to the API server on ${apiServer}.`
+    return [{ from: client, to: server, text }]
+  }
   const balancer: Place = { type: 'machine', machine: topology.balancer }
   return [
     { from: client, to: balancer, text: `${title} sent the request to the load balancer.` },
@@ -84,6 +88,9 @@ function commitMessages(write: Write, topology: Topology): StepMessage[] {
   return [...messages, { from, to: server, text }]
 }
 
+const apiEndpoint = ({ balancer, masters: [master = ''] }: Topology): Place =>
+  balancer ? { type: 'machine', machine: balancer } : processPlace(master, 'kube-apiserver')
+
 /** Lists the watchers that have acted on a write. The record doesn't know of those that ignored it. */
 function watchMessages(record: CauseRecord, written: CauseStep, topology: Topology): StepMessage[] {
   const messages = new Map<string, StepMessage>()
@@ -94,7 +101,7 @@ function watchMessages(record: CauseRecord, written: CauseStep, topology: Topolo
     if (!isWatcher || step.verb === 'processStart' || !step.because.includes(written.id)) continue
     const from: Place = usesLocalApiServer(step, topology)
       ? processPlace(step.machine, 'kube-apiserver')
-      : { type: 'machine', machine: topology.balancer }
+      : apiEndpoint(topology)
     const text = `${actorTitle(step.actor)} on ${step.machine} was watching, and acted on the change.`
     messages.set(text, { from, to: actorPlace(step, topology), text })
   }

@@ -66,6 +66,7 @@ export function alarmTexts(
   if (plane && (plane.state === 'stuck' || machineOutages.includes(plane.cause?.type ?? ''))) {
     // Without a control plane, the API shows no second failure, so the line must name it.
     const second =
+      app.find(({ object, cause }) => object && cause?.type === 'onlyNodeDown') ??
       app.find(({ object, cause }) => object && cause?.type === 'deadEndpoint') ??
       app.find(({ object, cause }) => object && cause?.type === 'podsLost' && !cause.isRunning)
     const lead = second

@@ -40,9 +40,11 @@ function noQuorumText({ members, votes, noun, off, starting, stopped }: QuorumFi
 }
 
 const controlPlaneCauses = {
-  mastersOff: ({ count }: { count: number }) => [
+  mastersOff: ({ count, stoppedPods }: { count: number; stoppedPods?: 'own' | 'all' }) => [
     'masters off',
-    `${count === 1 ? 'The master is' : 'All masters are'} off. Pods keep running, but nothing replaces them.`,
+    stoppedPods === 'all'
+      ? `${count === 1 ? 'The only node is' : 'All nodes are'} off, so the control plane and all pods have stopped.`
+      : `${count === 1 ? 'The master is' : 'All masters are'} off. Pods ${stoppedPods ? 'on other nodes ' : ''}keep running, but nothing replaces them.`,
   ],
   mastersReset: () => [
     'masters reset',
@@ -77,7 +79,10 @@ const controlPlaneCauses = {
     'certificate expired',
     "The API server's certificate has expired, so kubectl and the components refuse to connect.",
   ],
-  clientCutOff: () => ['API unreachable', 'Your computer is cut off from the load balancer.'],
+  clientCutOff: ({ master }: { master?: string }) => [
+    'API unreachable',
+    `Your computer is cut off from ${master ?? 'the load balancer'}.`,
+  ],
   /** `roles` are `the controller manager` and `the scheduler`. */
   takeover: ({ roles, hasStandby }: { roles: Names; hasStandby: boolean }, when: string) => [
     'taking over',
@@ -478,6 +483,7 @@ const referenceCauses = {
     'dead endpoint',
     `${dead.stranger ? `Some requests reach ${dead.stranger}, which has a pod's old address on ${dead.machine}` : `Requests still go to ${dead.all ? `pods on ${names(dead.all, 'worker')}` : `a pod on ${dead.machine}`}, and those fail`}. ${dead.isRemoved ? `That ends${(!dead.all && when) || ` when ${dead.all ? 'their endpoints are' : 'its endpoint is'} removed`}` : `Nothing can remove ${dead.all ? 'their endpoints' : 'its endpoint'}`}.`,
   ],
+  onlyNodeDown: ({ machine }: On) => ['node down', `Requests fail until ${machine} runs again.`],
   staleRules: ({ machine, all }: On & { all: Names }) => [
     'outdated rules',
     all.length > 1
