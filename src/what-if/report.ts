@@ -87,6 +87,8 @@ export interface Experiment {
   readonly isRepeat?: boolean
   /** Set if the control plane stops, so that nothing heals. */
   readonly losesQuorum?: boolean
+  /** Set if it takes away the only node that runs pods, which no app survives. */
+  readonly losesOnlyNode?: boolean
   /** Where the scheduler is steered to put the new pod. Undefined if it isn't steered. */
   readonly placement?: 'another worker' | 'the same worker'
   /** The same experiment with the other placement. Undefined unless that can do harm too. */

@@ -107,10 +107,10 @@ it('offers no second coordinator, and states what a second replica assumes', () 
     const own = { name, kind: 'Deployment', object, manifest: { object, manager: 'helm' } }
     const workload = { ...own, isStandIn: true, pods: [{}], ports: [], services: [name] }
     const spot = { ...report.weakSpots[0]!, workload: workload as never }
-    return { ...spot, fix: { changes: proposeChanges(spot, []) } as never }
+    return { ...spot, fix: { changes: proposeChanges(spot, reportOf([])) } as never }
   }
-  expect(proposeChanges(spotOf('sql-coordinator'), [])).toEqual([])
-  expect(adviceFor(spotOf('web'), [])).toContain('set them in its values')
+  expect(proposeChanges(spotOf('sql-coordinator'), reportOf([]))).toEqual([])
+  expect(adviceFor(spotOf('web'), reportOf([]))).toContain('set them in its values')
   expect(remainingText({ ...report, weakSpots: [spotOf('web')], remaining: [] })).toBe(
     "With the fix, none remains. That assumes that web can run as two copies, which wasn't checked.",
   )
@@ -120,7 +120,7 @@ it('advises on each flaw of a weak spot without a fix', () => {
   const object = { spec: { template: { spec: { containers: [{ name: 'c' }] } } } }
   const workload = { kind: 'Deployment', object, pods: [{}], ports: [], services: ['web'] } as never
   const rows = [row('a', {}), row('b', { flaw: 'early stop' }, { flaw: 'no probe' }), row('c', {})]
-  expect(adviceFor({ ...reportOf(rows).weakSpots[0]!, workload }, [])).toMatch(
+  expect(adviceFor({ ...reportOf(rows).weakSpots[0]!, workload }, reportOf([]))).toMatch(
     /^Run a second replica[^.]*\. Add a readiness probe\. [^.]*preStop sleep\.$/,
   )
 })

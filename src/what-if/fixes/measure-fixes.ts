@@ -52,11 +52,11 @@ export async function measureFixes(
   update: (change: Partial<Report>) => void,
 ): Promise<void> {
   const { pool, spec, report } = context
-  const { start: past, visit, workloads, stores } = report
+  const { start: past, visit, workloads } = report
   let { weakSpots } = report
   const repetitions: Repetition[] = []
   const offer = async (spot: WeakSpot) => {
-    const changes = proposeChanges(spot, stores)
+    const changes = proposeChanges(spot, report)
     if (changes.length === 0) return
     const { experiment, workload } = spot.evidence[0]
     const lines = linesOf(changes, workloads)

@@ -3,7 +3,7 @@ import type { Deployment } from '../../api/generated/apps-v1'
 import type { PodSpec } from '../../api/generated/core-v1'
 import { shortRepository } from '../../lab/calls/stand-in-images'
 import { dataDirectoryOf, isDataStore, type Store } from '../databases'
-import type { Change, ChangeKind, Flaw, TestedWorkload, WeakSpot } from '../report'
+import type { Change, ChangeKind, Flaw, Report, TestedWorkload, WeakSpot } from '../report'
 import { findDataOnEmptyDir } from '../trials/data/empty-dir'
 import { containerAt } from './changes'
 
@@ -132,14 +132,21 @@ function changesFor(
   }
 }
 
+type Setting = Pick<Report, 'stores' | 'workerCount'>
+
 const storeOf = ({ workload }: WeakSpot, stores: readonly Store[]) =>
   stores.find((store) => store.workload === workload.id)
 
 /** Returns the changes that address a weak spot. */
-export function proposeChanges(spot: WeakSpot, stores: readonly Store[]): readonly Change[] {
+export function proposeChanges(
+  spot: WeakSpot,
+  { stores, workerCount }: Setting,
+): readonly Change[] {
   const { id, pods, ports, manifest } = spot.workload
   if (!manifest || !templateOf(spot.workload)) return []
-  const kinds = spot.evidence.flatMap(({ flaw }) => changesFor(flaw, spot, storeOf(spot, stores)))
+  const kinds = spot.evidence
+    .flatMap(({ flaw }) => changesFor(flaw, spot, storeOf(spot, stores)))
+    .filter((kind) => kind !== 'spread' || workerCount > 1)
   return [...new Set(kinds.filter((kind) => kind !== false))].map((kind) => {
     const value = kind === 'replicas' || kind === 'min replicas' ? pods.length + 1 : ports[0]
     return { workload: id, kind, ...(value !== undefined && { value }) }
@@ -151,7 +158,6 @@ const adviceByFlaw: { readonly [flaw in Flaw]?: string } = {
     'If the program needs these files, replace the emptyDir with a PersistentVolumeClaim.',
   'unready endpoints': 'Give clients a Service without publishNotReadyAddresses.',
   'no controller': 'Run it in a Deployment or a StatefulSet.',
-  'one pod': 'Run a second replica on another worker, if the program allows that.',
   'one node':
     'Let its pods run on different workers. A volume that they share must then be ReadWriteMany.',
   'one zone': 'Let its pods run in different zones.',
@@ -189,15 +195,16 @@ export const addsSecondCopy = ({ workload, fix }: WeakSpot): boolean =>
   !!fix?.changes.some(({ kind }) => kind === 'replicas' || kind === 'min replicas')
 
 /** Returns what would be needed beyond a weak spot's fix, or in place of one. None of it is measured. */
-export function adviceFor(spot: WeakSpot, stores: readonly Store[]): string {
+export function adviceFor(spot: WeakSpot, { stores, workerCount }: Setting): string {
   const { workload, fix, evidence } = spot
   const { flaw, loss } = evidence[0]
   const store = storeOf(spot, stores)
   const instead = flaw === 'one pod' ? insteadOfReplicas(workload, store) : undefined
   if (!fix && loss && workload.pods.length > 1 && workload.kind === 'Deployment')
     return `Run one pod, or set up replication in a StatefulSet. ${loss.advice}`
+  const secondReplica = `Run a second replica${workerCount > 1 ? ' on another worker' : ''}, if the program allows that.`
   const adviceOn = (one: Flaw) =>
-    (one === 'one pod' && insteadOfReplicas(workload, store)) || adviceByFlaw[one]
+    one === 'one pod' ? (insteadOfReplicas(workload, store) ?? secondReplica) : adviceByFlaw[one]
   // A budget would block the drain of a pod that stays alone, and no sleep keeps a store up.
   const others = [...new Set(evidence.map((one) => one.flaw))]
     .filter((one) => one !== flaw && !(instead && (store || one === 'no budget')))

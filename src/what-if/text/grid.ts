@@ -21,6 +21,7 @@ const places: { readonly [kind in ExperimentKind]: readonly [string, string] } =
 const meanings: { readonly [text: string]: string | undefined } = {
   '✓': 'no harm was measured',
   'data?': "the data wasn't checked",
+  down: 'no other node can run the pods',
   errors: 'visits failed, as in any app on this cluster',
   'dead pod': 'a dead pod stayed in its Service for a while',
 }
@@ -56,6 +57,7 @@ function cellOf(row: Row, report: Report): Cell {
   if (spots[0])
     return { ...cell(spots.some(isSerious) ? 'fails' : 'suffers', numbers.join(', ')), numbers }
   if (!outcome.finished) return cell('common', 'blocked')
+  if (experiment.losesOnlyNode && outcome.common[0]) return cell('common', 'down')
   if (outcome.failed > 0) return cell('common', 'errors')
   if (outcome.slow > 0) return cell('common', 'slow')
   if (outcome.common.length > 0) return cell('common', 'dead pod')

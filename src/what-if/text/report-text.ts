@@ -78,7 +78,9 @@ export function gapsIn(report: Report): readonly string[] {
     stateful.length > 0 &&
       `${namesOf(stateful)} may keep data in memory or files. Whether a new pod has it wasn't checked.`,
     unexplained?.outcome &&
-      `Something else fails if ${unexplained.experiment.title}. ${outcomeText({ ...unexplained, outcome: unexplained.outcome })} ${unexplained.outcome.common.join(' ')}`,
+      (unexplained.experiment.losesOnlyNode
+        ? unexplained.outcome.common.join(' ')
+        : `Something else fails if ${unexplained.experiment.title}. ${outcomeText({ ...unexplained, outcome: unexplained.outcome })} ${unexplained.outcome.common.join(' ')}`),
   ].flatMap((text) => text || [])
 }
 

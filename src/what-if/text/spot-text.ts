@@ -95,7 +95,7 @@ export function spotText(spot: WeakSpot, report: Report) {
     measured:
       fix &&
       `Measured${workload.isStandIn ? ' with a stand-in' : ''}: ${harmText(worst)} → ${afterText(spot, fix)}.${cost}`,
-    advice: adviceFor(spot, report.stores),
+    advice: adviceFor(spot, report),
   }
 }
 

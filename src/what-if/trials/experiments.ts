@@ -2,6 +2,7 @@
 import type { DaemonSet, Deployment } from '../../api/generated/apps-v1'
 import type { LabCommand } from '../../lab/commands/commands'
 import { formatList } from '../../lab/explanations/words'
+import { actsAsWorker } from '../../lab/machine-roles'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import type { LabState } from '../../lab/state'
 import { groupBy } from '../../std/group-by'
@@ -42,6 +43,7 @@ export function planExperiments(
   const quorum = spec.hosted ? [] : quorumOf(state)
   const losesQuorum = (machines: readonly string[]) =>
     state.etcd.filter(({ machine }) => machines.includes(machine)).length >= (quorum.length || 1)
+  const inOrder = podHosts(state, workloads)
   const outage = (id: string, title: string, machines: readonly string[]): Experiment => {
     const [kind, subject = 'cluster'] = id.split('/') as [Experiment['kind'], string?]
     const hit = workloads.filter((one) => podCountOn(one, machines) > 0).map(({ id }) => id)
@@ -53,7 +55,8 @@ export function planExperiments(
       commands: powerOff(machines),
       machines,
       workloads: hit,
-      losesQuorum: losesQuorum(machines),
+      losesQuorum: kind !== 'drain' && kind !== 'upgrade' && losesQuorum(machines),
+      ...(inOrder.length === 1 && machines.includes(inOrder[0]!) && { losesOnlyNode: true }),
     }
   }
   // A provider spreads its own masters.
@@ -64,7 +67,6 @@ export function planExperiments(
   )
   // Explain starts at the first command, and a worker's loss has the longer story.
   nodes.sort((a, b) => Number(b.role === 'worker') - Number(a.role === 'worker'))
-  const inOrder = nodes.filter(({ role }) => role === 'worker').map(({ id }) => id)
   const workers = inOrder.toSorted((a, b) => byRisk([a], [b]))
   const zones = [...groupBy(nodes, ({ zone }) => zone)].flatMap(([zone, all]) => {
     if (!zone || all.length === nodes.length) return []
@@ -79,12 +81,14 @@ export function planExperiments(
   })
   const upgraded = inOrder.filter((id) => workers.indexOf(id) < upgradedWorkersMax)
   const count = upgraded.length < workers.length ? upgraded.length : 'all'
+  const upgrade =
+    workers.length === 1 ? `${workers[0]} is upgraded` : `${count} workers are upgraded in turn`
   const own = workloads.toSorted((a, b) => riskOf(b, 1) - riskOf(a, 1))
   return [
     ...workers.map((id) => outage(`power-off/${id}`, `${id} loses power`, [id])),
     ...zones.sort((a, b) => byRisk(a.machines, b.machines)),
     upgraded.length > 0 && {
-      ...outage('upgrade', `${count} workers are upgraded in turn`, upgraded),
+      ...outage('upgrade', upgrade, upgraded),
       commands: typed(upgraded.flatMap(upgradeLines).join(' && ')),
     },
     ...workers.map((id) => ({
@@ -97,10 +101,20 @@ export function planExperiments(
       ),
     ),
     quorum.length > 0 &&
+      !workers.includes(quorum[0]!) &&
       outage('leader', `etcd's leader, ${quorum[0]}, loses power`, quorum.slice(0, 1)),
     quorum.length > 1 &&
       outage('quorum', `${formatList(quorum)} lose power, and etcd its quorum`, quorum),
   ].filter((experiment) => experiment !== false)
+}
+
+/** Returns the running workers. A master counts if it has no taint, or has a pod other than a DaemonSet's. */
+function podHosts({ machines }: LabState, workloads: readonly TestedWorkload[]): readonly string[] {
+  const hasPod = (id: string) =>
+    workloads.some((one) => one.kind !== 'DaemonSet' && podCountOn(one, [id]) > 0)
+  return machines
+    .filter((one) => one.power === 'on' && (actsAsWorker(one) || hasPod(one.id)))
+    .map(({ id }) => id)
 }
 
 /**

@@ -45,6 +45,7 @@ export function explainOutcome(
   facts: Facts,
 ): Pick<Outcome, 'findings' | 'common' | 'cause' | 'guesses'> {
   const { experiment, workloads, pods, failures, outages } = facts
+  if (experiment.losesOnlyNode) return explainOnlyNodeLoss(facts)
   const findings: Finding[] = []
   const sentences: string[] = []
   for (const workload of workloads) {
@@ -83,6 +84,22 @@ export function explainOutcome(
   const cause = [...sentences, ...common].join(' ') || survivalText(experiment)
   const guesses = workloads.flatMap((workload) => guessesOf(workload, findings, pods))
   return { findings, common: [...common], cause, guesses: [...new Set(guesses)] }
+}
+
+/** No replica, probe or budget helps without a node, so the outage is no flaw of the app. */
+function explainOnlyNodeLoss(facts: Facts): ReturnType<typeof explainOutcome> {
+  const { experiment, workloads, pods, finished, outages } = facts
+  const findings = workloads
+    .flatMap((workload) => findingsOf(workload, facts))
+    .filter(({ harm, flaw }) => harm === 'data' || (harm === 'blocked' && flaw === 'no controller'))
+  const common = [
+    outages.byWorkload.size > 0 &&
+      `Only ${experiment.machines[0]} runs pods, so the app is down without it. Preventing that takes another worker.`,
+    !finished && !findings.some(({ harm }) => harm === 'blocked') && unfinishedText(facts),
+  ].filter((text) => text !== false)
+  const cause = [...new Set(findings.map((one) => one.cause)), ...common].join(' ')
+  const guesses = workloads.flatMap((workload) => guessesOf(workload, findings, pods))
+  return { findings, common, cause, guesses }
 }
 
 const lasts = ({ times }: FailureGroup, { isCalm, pods }: Facts) =>

@@ -10,6 +10,7 @@ import { anyWorker, type TrafficResponse } from '../../lab/commands/commands'
 import { findEntrances, isOpen, originOf, otherUrlsOf } from '../../lab/entrances/entrances'
 import { entryPointsOf } from '../../lab/entrances/entry-points'
 import { formatList } from '../../lab/explanations/words'
+import { onlyNodeOf } from '../../lab/machine-roles'
 import { hopText } from '../../lab/traffic/hop-text'
 import { brokenHopOf, hopsOfCall } from '../../lab/traffic/hops'
 import { millis, minutes, seconds } from '../../sim/time'
@@ -49,7 +50,8 @@ export async function surveyApp(
   const detector = cluster.createSettleDetector()
   await host.runFor(settleTimeout, () => detector.settled() && !isStarting(cluster))
   const settled = new AppObjects(cluster.objects())
-  const visit = chooseVisit(settled, wanted)
+  const nodeHost = onlyNodeOf((await lab.state()).machines)?.ip ?? anyWorker
+  const visit = chooseVisit(settled, wanted, nodeHost)
   if ('refusal' in visit) return visit
   const stores = await writeRecords(host, settled)
 
@@ -131,14 +133,18 @@ function isStarting(cluster: Cluster): boolean {
   })
 }
 
-function chooseVisit(objects: AppObjects, wanted: Visit | string | undefined): Visit | NoReport {
+function chooseVisit(
+  objects: AppObjects,
+  wanted: Visit | string | undefined,
+  nodeHost: string,
+): Visit | NoReport {
   if (typeof wanted === 'object') return wanted
   const entryPoints = entryPointsOf({
     ingresses: objects.ingresses.all(),
     gateways: objects.table<Gateway>('Gateway').all(),
     routes: objects.table<HTTPRoute>('HTTPRoute').all(),
   })
-  const all = findEntrances({ ...objects, entryPoints }, { nodeHost: anyWorker, isRanked: true })
+  const all = findEntrances({ ...objects, entryPoints }, { nodeHost, isRanked: true })
   const open = all.filter((one, index) => isOpen(one, index, objects) && one.urls.length > 0)
   if (wanted !== undefined) {
     const url = /^\w+:\/\//.test(wanted) ? wanted : `http://${wanted}`
