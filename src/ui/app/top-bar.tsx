@@ -1,4 +1,5 @@
 import { BookOpen, ChevronDown, GraduationCap, Menu, Presentation, Share2 } from 'lucide-react'
+import { describeSize } from '../../lab/spec/listed-nodes'
 import { Button } from '../base/controls/button'
 import { MenuButton } from '../base/controls/menu-button'
 import { Tip } from '../base/controls/tip'
@@ -92,11 +93,9 @@ function ClusterMenu() {
       const { spec } = session
       if (spec.nodes) return `Copy · ${formatCount(spec.nodes.length, 'node')}`
       const count = (role: 'master' | 'worker') =>
-        formatCount(
-          lab?.machines.filter((one) => one.role === role).length ?? spec[`${role}s`],
-          role,
-        )
-      return `${count('master')} · ${count('worker')}`
+        lab?.machines.filter((one) => one.role === role).length ?? spec[`${role}s`]
+      const size = describeSize({ ...spec, masters: count('master'), workers: count('worker') })
+      return size.replace(', ', ' · ')
     },
     [session],
   )

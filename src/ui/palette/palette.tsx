@@ -1,4 +1,5 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
+import { actsAsWorker } from '../../lab/machine-roles'
 import { isExam } from '../../lab/spec/spec'
 import { ModalDialog } from '../base/controls/modal-dialog'
 import type { PageAction } from '../commands/action'
@@ -86,7 +87,9 @@ function Search({ onDone, ...props }: Props & { onDone(): void }) {
   const { query, setQuery, found } = usePaletteSearch(props)
   const [selectedIndex, setSelectedIndex] = useState(0)
   const id = useId()
-  const worker = isExam(useSession().spec) ? 'node01' : 'worker-2'
+  const { spec, lab } = useSession()
+  const named = spec.installer && lab.get()?.machines.findLast(actsAsWorker)?.id
+  const worker = named ?? (isExam(spec) ? 'node01' : 'worker-2')
   const example = useCapability('faults') ? `power off ${worker}` : 'go to web'
   const current = Math.min(selectedIndex, found.length - 1)
   const run = (index: number) => {

@@ -29,7 +29,8 @@ export function useEmptyText(): string {
     [api, views],
   )
   const { count } = useCells().podIndex
-  const { chips, tiers } = useStageContext().layout
+  const { model, layout } = useStageContext()
+  const { chips, tiers } = layout
   const podGap = useGap(PODS)
   const { pods } = session.cluster
   const hasPods = useDerived(() => derive([pods], () => pods.all().length > 0), [pods])
@@ -40,7 +41,7 @@ export function useEmptyText(): string {
   }
   if (!ready) return ''
   if (isInLesson || isEmbedded) return 'No pods yet.'
-  if (spec.workers === 0 && !spec.nodes)
+  if (spec.workers === 0 && !spec.nodes && model.workers.length === 0)
     return 'No workers, so pods stay Pending. Start a new cluster with some.'
   return editorOpen
     ? 'No pods yet. Apply the manifest on the left.'

@@ -45,8 +45,10 @@ export interface StageModel extends Pick<TrafficInput, 'cloudBalancers' | 'hasVi
   readonly hidden?: readonly string[]
   /** The dedicated etcd machines. */
   readonly etcd: readonly string[]
-  /** The workers, and a real cluster's masters that run workloads. */
+  /** The workers, and the masters that run workloads. */
   readonly workers: readonly string[]
+  /** Those of `workers` that are simulated masters. Undefined if there are none. */
+  readonly workerMasters?: readonly string[]
   readonly services: readonly string[]
   /** The key of the cluster DNS Service, or '' if it or its endpoints aren't visible. */
   readonly dns: string
@@ -312,7 +314,10 @@ function machinesSource(session: Session): Derived<MachinesModel> {
   }
   return derive([lab, orphans], (before) => {
     const all = [...(lab.get()?.machines ?? []), ...orphans.get().map(asWorker)]
-    return before && !lab.get()?.isInferred && sameMachines(before, all) ? before : machinesOf(all)
+    if (lab.get()?.isInferred) return machinesOf(all)
+    if (before && sameMachines(before, all)) return before
+    const workerMasters = all.filter((m) => m.runsWorkloads).map((m) => m.id)
+    return { ...machinesOf(all), ...(workerMasters[0] && { workerMasters }) }
   })
 }
 

@@ -105,6 +105,7 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
       model: placedModel(all, layout),
       layout: {
         ...layout,
+        workerMasters: all.workerMasters,
         scale: layout.scale * typeScale,
         canAddWorker: canAddWorker && all.workers.every((id) => layout.machines.has(id)),
       },

@@ -104,11 +104,8 @@ export function treeOf(
   ]
 }
 
-function controlPlane(
-  session: Session,
-  { areMastersHidden }: TableOptions,
-  tree: TreeBuilder,
-): Branch {
+function controlPlane(session: Session, options: TableOptions, tree: TreeBuilder): Branch {
+  const { areMastersHidden } = options
   const all = (session.lab.get()?.machines ?? []).filter((m) => m.role !== 'worker')
   const machines = areMastersHidden ? all.filter((m) => m.role !== 'master') : all
   const masters = machines.filter((m) => m.role === 'master').length
@@ -121,7 +118,7 @@ function controlPlane(
         : mastersText(session, masters),
       size: machines.length,
     },
-    () => machines.map((machine) => master(session, machine, tree)),
+    () => machines.map((machine) => master(session, options, { machine, tree })),
   )
 }
 
@@ -155,7 +152,7 @@ function externalEtcdCount({ lab }: Session): number {
   return lab.get()?.machines.filter(({ role }) => role === 'etcd').length ?? 0
 }
 
-function master(session: Session, machine: MachineState, tree: TreeBuilder): Branch {
+function master(session: Session, options: TableOptions, { machine, tree }: WorkerContext): Branch {
   const lab = session.lab.get()!
   const view = shownMachineView(
     spoilersOf(session.page),
@@ -166,6 +163,8 @@ function master(session: Session, machine: MachineState, tree: TreeBuilder): Bra
   const member = lab.etcd.find((m) => m.machine === machine.id)
   const marks = machineMarks(view)
   const views = machine.role === 'master' ? componentsOn(session, machine) : []
+  const hosted = machine.runsWorkloads && viewsOf(session).podsByNode.get().get(machine.id)
+  const pods = shownPods(session, options, hosted ?? [])
   if (member) marks.push({ ...etcdMark(member.role, member.term) })
   return tree.branch(
     {
@@ -174,9 +173,12 @@ function master(session: Session, machine: MachineState, tree: TreeBuilder): Bra
       detail: view.disagreement?.sentence ?? ROLES[machine.role],
       marks,
       subject: { kind: 'machine', key: machine.id },
-      size: views.length,
+      size: views.length + pods.length,
     },
-    () => components(session, machine, views),
+    () => [
+      ...components(session, machine, views),
+      ...pods.map((pod) => podBranch(session, { pod, tree, parentId: machine.id })),
+    ],
   )
 }
 

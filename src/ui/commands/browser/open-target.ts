@@ -5,6 +5,7 @@ import { anyWorker } from '../../../lab/commands/commands'
 import { serviceEntrance } from '../../../lab/entrances/entrances'
 import { webPortOf } from '../../../lab/entrances/front-door'
 import type { PodInspection } from '../../../lab/inspections/inspection'
+import { onlyNodeOf } from '../../../lab/machine-roles'
 import { viewsOf } from '../../kinds/cluster/views'
 import { visitorsOf } from '../../kinds/traffic/visitors'
 import type { Session } from '../../session/owners/session'
@@ -50,7 +51,8 @@ async function subjectUrl(session: Session, { kind, key }: Subject): Promise<str
 }
 
 async function serviceUrl(session: Session, service: Service): Promise<string | undefined> {
-  const { from, urls, key } = serviceEntrance(service, anyWorker)
+  const host = onlyNodeOf(session.lab.get()?.machines ?? [])?.ip ?? anyWorker
+  const { from, urls, key } = serviceEntrance(service, host)
   if (from === 'internet') return urls[0]
   return forward(session, { kind: 'service', key }, webPortOf(service)?.port)
 }

@@ -233,7 +233,7 @@ function AddWorkerDialog() {
           onChange={setMemory}
         />
       </div>
-      <div className="mt-4">
+      <div className="mt-4" hidden={spec.zones.length === 0}>
         <RadioButtons<string> label="Zone" value={zone} choices={zones} onChange={setZone} />
       </div>
       <div className="mt-4">

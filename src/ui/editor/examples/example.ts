@@ -1,4 +1,5 @@
-import type { LabState } from '../../../lab/state'
+import { actsAsWorker } from '../../../lab/machine-roles'
+import type { LabState, MachineState } from '../../../lab/state'
 
 /** A manifest, with a hint on what to watch after applying it. */
 export interface ExampleFile {
@@ -33,11 +34,23 @@ export function parseExample(text: string): ExampleFile {
 
 /** Replaces the default cluster's names, such as `worker-2`, with those of this cluster's workers. */
 export function withWorkersOf(lab: LabState | undefined, example: Example): Example {
-  const workers = lab?.machines.filter(({ role }) => role === 'worker') ?? []
+  const workers = lab?.machines.filter(actsAsWorker) ?? []
   const rename = (text: string) =>
     text.replace(
       /\bworker-(\d)\b/g,
       (name, number) => (workers[number - 1] ?? workers.at(-1))?.id ?? name,
     )
-  return { ...example, yaml: rename(example.yaml), watch: rename(example.watch) }
+  const watch =
+    rename(example.watch) + (lab && !lab.isInferred ? missingText(example, workers) : '')
+  return { ...example, yaml: rename(example.yaml), watch }
+}
+
+/** Says what an example's hint assumes, and the cluster lacks. Empty if it lacks nothing. */
+function missingText({ yaml, watch }: Example, workers: readonly MachineState[]): string {
+  if (yaml.includes('topology.kubernetes.io/zone') && workers.every(({ zone }) => !zone))
+    return ' This needs zones, and your cluster has none.'
+  const needsSeveral = /\bworkers\b|\bworker-[2-9]|(Power off|Drain) a worker/.test(watch)
+  return needsSeveral && workers.length === 1
+    ? ' This assumes several workers, and your cluster has one.'
+    : ''
 }

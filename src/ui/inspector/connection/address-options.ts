@@ -3,6 +3,7 @@ import { useMemo } from 'react'
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
 import { balancerAddresses } from '../../../lab/entrances/addresses'
+import { actsAsWorker } from '../../../lab/machine-roles'
 import { compareText } from '../../../std/go-text'
 import { viewsOf } from '../../kinds/cluster/views'
 import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
@@ -64,7 +65,7 @@ export function useTargetOptions(): readonly AddressOption[] {
   const services = useAll(cluster.services)
   const pods = useAll(cluster.pods)
   const entryPoints = useValue(viewsOf(session).entryPoints)
-  const workerIp = useValue(lab)?.machines.find(({ role }) => role === 'worker')?.ip
+  const workerIp = useValue(lab)?.machines.find(actsAsWorker)?.ip
   return useMemo(() => {
     const userPods = pods.filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
     return [

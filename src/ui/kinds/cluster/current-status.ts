@@ -6,6 +6,7 @@ import type { Cause } from '../../../lab/diagnosis/causes'
 import type { Diagnosis } from '../../../lab/diagnosis/diagnosis'
 import { longText } from '../../../lab/diagnosis/text'
 import { fitLine } from '../../../lab/explanations/result'
+import { actsAsWorker, onlyNodeOf } from '../../../lab/machine-roles'
 import { quorumOf } from '../../../lab/quorum'
 import { type LabState, recentSeconds } from '../../../lab/state'
 import { clockText } from '../../base/time'
@@ -120,7 +121,9 @@ function nodesText(session: Session): string {
 }
 
 function healthyText(lab: LabState): string {
-  const workers = lab.machines.filter(({ role }) => role === 'worker').length
+  const onlyNode = onlyNodeOf(lab.machines)
+  if (onlyNode) return `${onlyNode.id} is healthy. It is both the master and the only worker.`
+  const workers = lab.machines.filter(actsAsWorker).length
   const isHosted = lab.machines.some((one) => one.processes.length > 0 && isHostedMaster(one))
   const leader = isHosted ? undefined : quorumOf(lab).leader
   const ready = workers === 0 ? 'No workers.' : `Workers ready: ${workers} of ${workers}.`

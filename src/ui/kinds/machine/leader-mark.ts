@@ -39,7 +39,7 @@ export function leaderMark(
     const left = Math.max(0, expiry.at - lab.time)
     const brief = left > 0 ? countdownText(left) : '0 s'
     const leftPercent = Math.round((100 * left) / (expiry.at - expiry.since))
-    const sentence = 'No standby may take the Lease before it expires.'
+    const sentence = 'No other process may take the Lease before it expires.'
     return { type: 'expiring', text: `Lease ${brief}`, brief, sentence, leftPercent }
   }
   if (expiry && state !== 'down')

@@ -1,3 +1,4 @@
+import { peerFilter } from '../../../lab/machine-roles'
 import type { LinkState, MachineState } from '../../../lab/state'
 import { machinesByName } from './lookup'
 
@@ -74,6 +75,7 @@ interface CutCounts {
  */
 function findIsolated(machines: readonly MachineState[]): ReadonlyMap<string, Isolation> {
   const byName = machinesByName(machines)
+  const isPeer = peerFilter(machines)
   const tallies = new Map<string, CutCounts>()
   const tallyOf = (id: string): CutCounts => {
     const tally = tallies.get(id) ?? { to: 0, toMasters: 0, from: 0, fromMasters: 0 }
@@ -85,18 +87,18 @@ function findIsolated(machines: readonly MachineState[]): ReadonlyMap<string, Is
       const other = byName.get(id)
       if (!other || other === machine) continue
       const [source, target] = [tallyOf(machine.id), tallyOf(id)]
-      if (other.role !== 'client') source.to += 1
+      if (isPeer(other)) source.to += 1
       if (other.role === 'master') source.toMasters += 1
-      if (machine.role !== 'client') target.from += 1
+      if (isPeer(machine)) target.from += 1
       if (machine.role === 'master') target.fromMasters += 1
     }
   }
-  const all = machines.filter(({ role }) => role !== 'client').length
+  const all = machines.filter(isPeer).length
   const masters = machines.filter(({ role }) => role === 'master').length
   const isolated = new Map<string, Isolation>()
   for (const [id, { to, toMasters, from, fromMasters }] of tallies) {
     const role = byName.get(id)?.role
-    const others = role === 'client' ? all : all - 1
+    const others = isPeer({ role }) ? all - 1 : all
     if (others > 0 && (to === others || from === others)) isolated.set(id, 'nobody')
     else if (role === 'master' && masters > 2 && [toMasters, fromMasters].includes(masters - 1)) {
       isolated.set(id, 'no-master')

@@ -93,7 +93,11 @@ export function machineView(
       ? 'no Node'
       : NO_NODE_YET
   const base = ready === 'missing' ? absent : ready === 'True' ? 'Ready' : 'NotReady'
-  const disagreement = resetOf(machine, ready) ?? disagreementOf(machine.id, physical, ready)
+  const isOnlyMaster =
+    machine.role === 'master' &&
+    !machines.some((one) => one.role === 'master' && one.id !== machine.id)
+  const disagreement =
+    resetOf(machine, ready) ?? disagreementOf(machine.id, { physical, ready }, isOnlyMaster)
   const isNode = machine.role === 'master' || machine.role === 'worker'
   const isAwaited = node
     ? isNotReadyYet(node) && !machine.isReset
@@ -170,20 +174,21 @@ function resetOf(machine: MachineState, ready: MachineView['ready']): Disagreeme
 
 function disagreementOf(
   id: string,
-  physical: MachineView['physical'],
-  ready: MachineView['ready'],
+  { physical, ready }: Pick<MachineView, 'physical' | 'ready'>,
+  isOnlyMaster: boolean,
 ): Disagreement | undefined {
+  const staysReady = `Its Node stays Ready ${isOnlyMaster ? 'because no other master can detect that' : 'until its heartbeat times out'}.`
   if (physical === 'off' && ready === 'True') {
     return {
       qualifier: 'physically',
       word: 'off',
-      sentence: `${id} is off. Its Node stays Ready until its heartbeat times out.`,
+      sentence: `${id} is off. ${staysReady}`,
     }
   }
   if (physical === 'cut-off' && ready === 'True') {
     return {
       word: 'cut off',
-      sentence: `${id} is cut off from the network. Its Node stays Ready until its heartbeat times out.`,
+      sentence: `${id} is cut off from the network. ${staysReady}`,
     }
   }
   if (physical === 'cut-off') {

@@ -6,6 +6,7 @@ import { anyWorker, slowVisitSeconds } from '../../../lab/commands/commands'
 import type { Entrance } from '../../../lab/entrances/entrances'
 import { findEntrances, isOpen, originOf } from '../../../lab/entrances/entrances'
 import { isSideTool } from '../../../lab/entrances/side-tools'
+import { actsAsWorker, onlyNodeOf } from '../../../lab/machine-roles'
 import type { LabState } from '../../../lab/state'
 import { type MachineState, recentSeconds, type TrafficState } from '../../../lab/state'
 import { supports } from '../../session/capabilities'
@@ -37,7 +38,7 @@ export const visitorsOf = perSession((session): Derived<Visitors | undefined> =>
     const isLesson = isLessonRun(session)
     const nodeHost = isLesson
       ? (nodes.find(({ power }) => power === 'on') ?? nodes[0])?.ip
-      : anyWorker
+      : (onlyNodeOf(nodes)?.ip ?? anyWorker)
     const hasStreams = traffic.length > 0
     const isPinned = hasStreams && !traffic.some(({ url }) => isAtAnyWorker(url))
     return { nodeHost, isLesson, isPinned, hasStreams, streamed: [...new Set(streamed)] }
@@ -86,8 +87,9 @@ export function enteredServices(lab: LabState | undefined, stream: string): read
 
 /** The machines whose node ports visitors use: the workers, or else the masters. */
 export function nodeMachines({ lab }: Session): readonly MachineState[] {
-  const withRole = (role: string) => lab.get()?.machines.filter((one) => one.role === role) ?? []
-  return withRole('worker').length > 0 ? withRole('worker') : withRole('master')
+  const { machines = [] } = lab.get() ?? {}
+  const workers = machines.filter(actsAsWorker)
+  return workers.length > 0 ? workers : machines.filter(({ role }) => role === 'master')
 }
 
 export function useVisitors(): Visitors | undefined {

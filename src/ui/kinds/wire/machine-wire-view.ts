@@ -1,3 +1,4 @@
+import { apiEndpointOf } from '../../../lab/machine-roles'
 import type { LabState, LinkState, MachineState } from '../../../lab/state'
 import { clockText } from '../../base/time'
 import type { Session } from '../../session/owners/session'
@@ -124,10 +125,18 @@ const PURPOSES: { readonly [roles: string]: string } = {
   'worker worker': 'Carries traffic between pods on the two machines.',
 }
 
+/** The purposes that differ without an API load balancer. */
+const DIRECT_PURPOSES: typeof PURPOSES = {
+  'client master': 'Requests from this page and kubectl go directly to this API server.',
+  'master worker': `The worker's kubelet and kube-proxy reach the API here. ${PURPOSES['master worker']}`,
+}
+
 /** Describes the traffic between two machines, based on their roles. */
 function purposeOf(a: MachineState, b: MachineState, lab: LabState): string {
   const roles = [a.role, b.role].sort().join(' ')
   const master = [a, b].find(({ role }) => role === 'master')
+  const direct = apiEndpointOf(lab.machines) === master && DIRECT_PURPOSES[roles]
+  if (direct) return direct
   const target = lab.apiTargets?.find(({ machine }) => machine === master?.id)
   if (roles === 'load-balancer master' && target?.isHealthy === false) {
     return `The API server on ${target.machine} fails its health check, so the load balancer sends it no requests.`

@@ -19,12 +19,17 @@ import {
   ReadyBadge,
   XrayBadge,
 } from '../../marks/machine-badges'
-import { type MachineFacts, useComponents, useMachine } from '../../marks/machine-hooks'
+import { type MachineFacts, useComponents, useEtcd, useMachine } from '../../marks/machine-hooks'
 import { useCapability } from '../../session/capabilities'
 import { hidesMachineFaults, spoilersStore } from '../../session/teaching/spoilers'
 import { xrayStore } from '../../session/view/xray-state'
 import { MachineTraits, OtherPods } from '../focus/machine-traits'
-import { type ComponentSlots, tierOf, workerSlots } from '../layout/component-slots'
+import {
+  type ComponentSlots,
+  tierOf,
+  WORKER_COMPONENTS,
+  workerSlots,
+} from '../layout/component-slots'
 import { DEFAULT_TEXT_SIZE, gutterOf, SPACING } from '../layout/sizes'
 import { useCapacity, WorkerMeters } from '../load/worker-meters'
 import { HeartbeatLabel } from '../planes/heartbeats'
@@ -75,7 +80,9 @@ function WorkerCardContent({ facts, detail }: CardProps) {
   const slots = workerSlots(layout, machine.id)
   const tier = tierOf(layout, machine.id)
   const isMaster = machine.role === 'master'
-  const components = spoilersStore.use(hidesMachineFaults) || isMaster ? [] : [...slots]
+  const components = spoilersStore.use(hidesMachineFaults)
+    ? []
+    : [...slots].filter(([id]) => WORKER_COMPONENTS.includes(id))
   const name = view.label
   const spacing = HEAD_SPACING - (useCapability('faults') ? 0 : POWER_BUTTON_WIDTH)
   const room = card.width - spacing - widthOf(name, 600) * NAME_SIZE
@@ -105,6 +112,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
       data-name={machine.id}
       data-object={node && `Node/${machine.id}`}
       data-role={machine.role}
+      data-runs-workloads={machine.runsWorkloads}
       data-power={machine.power}
       data-physical={view.physical}
       data-ready={view.ready}
@@ -113,7 +121,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
       title={view.sentence}
     >
       <div className="machine-alerts fitting">
-        <HeartbeatLabel facts={facts} />
+        {!layout.workerMasters?.includes(machine.id) && <HeartbeatLabel facts={facts} />}
         {!isOn && !hasSlimWorkers && <MachineTimer id={machine.id} view={view} />}
         {zone && isZoneAbove && <span className="chip tone-grey">{zone}</span>}
       </div>
@@ -130,7 +138,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
         {pressure && (
           <PressureBadge pressure={pressure} roomEm={(room - BADGE_SPACING) / DEFAULT_TEXT_SIZE} />
         )}
-        {isMaster && <span className="chip tone-grey">control plane</span>}
+        {isMaster && !layout.workerMasters && <span className="chip tone-grey">control plane</span>}
         {!tier?.traitLines &&
           nodeMarks(node).map(({ text, title }) => (
             <span key={title} className="chip tone-grey" title={title} data-testid="node-mark">
@@ -138,6 +146,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
             </span>
           ))}
         {isPlain && (xray || !tier || tier.marked.includes(machine.id)) && badge}
+        {isMaster && layout.workerMasters && <span className="text-xs">master and worker</span>}
         {tier?.hasPods && <OtherPods id={machine.id} />}
         {detail > 1 && <Facts facts={facts} detail={detail} />}
         {zone && !isZoneAbove && <span className="ml-auto text-xs text-muted">{zone}</span>}
@@ -178,12 +187,22 @@ interface MasterComponentsProps {
 
 /** The control plane components of a master that also runs workloads, if its card has room. */
 function MasterComponents({ machine, slots }: MasterComponentsProps) {
+  // A single master's components have no standby from which to stand out.
+  const marksLeaders = useStageContext().layout.workerMasters?.length !== 1
+  const isEtcdLeader = useEtcd(machine.id)?.role === 'leader'
   return useComponents(machine).map((status) => {
     const { name } = status
     const rect = slots.get(name)
     return (
       rect && (
-        <ComponentChip key={name} machine={machine.id} id={name} status={status} rect={rect} />
+        <ComponentChip
+          key={name}
+          machine={machine.id}
+          id={name}
+          status={marksLeaders ? status : { ...status, active: false }}
+          hasCrown={marksLeaders && isEtcdLeader && name === 'etcd'}
+          rect={rect}
+        />
       )
     )
   })

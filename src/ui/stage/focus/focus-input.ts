@@ -66,7 +66,7 @@ function wantedTier(
   const { masters, etcd = [], workers } = stage
   const ids = { master: masters, etcd, worker: workers }[role]
   const own = componentIds.filter((id, index) => {
-    if (index >= componentIds.indexOf('kubelet')) return role === 'worker'
+    if (stage.workerMasters || index >= componentIds.indexOf('kubelet')) return role === 'worker'
     return role === (id === 'etcd' && etcd.length > 0 ? 'etcd' : 'master')
   })
   const focused = ids.filter((id) =>
@@ -200,8 +200,9 @@ export function reductionsOf(input: FocusInput): readonly FocusInput[] {
       noWorkloads,
       noEntries,
       noServices,
-      inTiers(['worker'], emptied),
-      inTiers(['worker'], removed),
+      ...(input.workerMasters
+        ? [inTiers(['worker'], () => ({ hasPods: false }))]
+        : [inTiers(['worker'], emptied), inTiers(['worker'], removed)]),
     )
   } else steps.push(() => ({ chains: [] }), noEmptyRow)
   // If only one row fits, it is that of the opened card.

@@ -1,3 +1,4 @@
+import { actsAsWorker } from '../../../lab/machine-roles'
 import type { MachineState } from '../../../lab/state'
 import { viewsOf } from '../../kinds/cluster/views'
 import { nodeComponentStatus } from '../../kinds/machine/components'
@@ -14,9 +15,9 @@ export const faultsOf = perSession((session) => {
   const { lab, cluster } = session
   const { nodeReady, components } = viewsOf(session)
   const statusesOn = (machine: MachineState) => {
-    if (machine.role === 'master') return componentsOn(session, machine)
-    const names = machine.role === 'worker' ? WORKER_COMPONENTS : []
-    return names.map((name) => ({ name, ...nodeComponentStatus(machine, name) }))
+    const control = machine.role === 'master' ? componentsOn(session, machine) : []
+    const names = actsAsWorker(machine) ? WORKER_COMPONENTS : []
+    return [...control, ...names.map((name) => ({ name, ...nodeComponentStatus(machine, name) }))]
   }
   return derive<Faults>([lab, cluster.nodes, components, spoilersStore(session.page)], () => {
     const { machines = [], etcd = [], split } = lab.get() ?? {}

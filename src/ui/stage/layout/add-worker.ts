@@ -10,6 +10,8 @@ export function addWorkerRect(layout: StageLayout, workers: readonly string[]): 
   const cards = workers.flatMap((id) => layout.machines.get(id) ?? [])
   const [last] = cards.sort((a, b) => b.y - a.y || b.x - a.x)
   if (!layout.canAddWorker || !last) return undefined
+  // Under a focus, such a master keeps a card that is lower than the button's label.
+  if (layout.tiers && layout.workerMasters) return undefined
   if (layout.rows) return layout.rows.addWorker
   const { x, width } = layout.lanes.at(-1)?.rect ?? last
   const beside = { ...last, x: x + width + ADD_WORKER_BESIDE.gap, width: ADD_WORKER_BESIDE.width }

@@ -35,6 +35,13 @@ export function workerRows(cardWidth: number): Rows {
   return wrap(WORKER_COMPONENTS, [3, 2], cardWidth - 2 * PADDING)
 }
 
+/** The rows of a master that is a worker too. `nodeRows` are those of a plain worker. */
+export function workerMasterRows(cardWidth: number, nodeRows = workerRows(cardWidth)): Rows {
+  const all = [...MASTER, ...WORKER_COMPONENTS]
+  const isOneRow = wrap(all, [all.length], cardWidth - 2 * PADDING).length === 1
+  return isOneRow ? [all] : [...masterRows(cardWidth), ...nodeRows]
+}
+
 /** Wraps components at the first of the column counts that fits, or else into one column. */
 function wrap(ids: Rows[number], columnCounts: readonly number[], width: number): Rows {
   const rowsAt = (columns: number) =>
@@ -82,15 +89,16 @@ export function masterSlots(layout: StageLayout, id: string): ComponentSlots {
 }
 
 export function workerSlots(layout: StageLayout, id: string): ComponentSlots {
-  if (layout.tiers) return masterSlots(layout, id)
+  const isMaster = layout.workerMasters?.includes(id)
+  if (layout.tiers)
+    return new Map(
+      [...masterSlots(layout, id)].filter(([name]) => isMaster || !MASTER.includes(name)),
+    )
   if (layout.workerComponentRows === 0) return new Map()
   if (layout.components) return masterSlots(layout, id)
   const { width } = layout.machines.get(id)!
-  return slotsOf(
-    layout.rows ? [WORKER_COMPONENTS] : workerRows(width),
-    width,
-    SPACING[layout.density],
-  )
+  const rows = layout.rows ? [WORKER_COMPONENTS] : workerRows(width)
+  return slotsOf(isMaster ? workerMasterRows(width, rows) : rows, width, SPACING[layout.density])
 }
 
 function slotsOf(

@@ -27,6 +27,8 @@ export interface StageInput extends TrafficInput {
   /** The dedicated etcd machines, drawn below the masters. */
   readonly etcd?: readonly string[]
   readonly workers: readonly string[]
+  /** Those of `workers` that are simulated masters. Undefined if there are none. */
+  readonly workerMasters?: readonly string[]
   readonly canAddWorker?: boolean
   /** The zone of each worker, or '' for none. Lanes are sorted by zone name. */
   readonly zones: ReadonlyMap<string, string>
@@ -84,6 +86,7 @@ export interface StageLayout extends TrafficLayout {
   readonly workerComponentRows: number
   /** As in `StageInput`. A real cluster's workers show no components, unless they are masters too. */
   readonly components?: StageInput['components']
+  readonly workerMasters?: StageInput['workerMasters']
   /** The height of a master's card above its pods, before magnification. */
   readonly masterHead: number
   /** The number of lines that a worker's meters take. 0 if it shows none. */

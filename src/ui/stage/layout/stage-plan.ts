@@ -1,7 +1,7 @@
 // Chooses the density, the scale and the column counts of the machines arrangement. The choice
 // ignores rollouts, pending pods, load and the pods on workers, so that none of them changes it.
 import { bodyHeightFor } from './cell-grid'
-import { masterRows, workerRows } from './component-slots'
+import { masterRows, workerMasterRows, workerRows } from './component-slots'
 import { placeControlPlane } from './control-plane'
 import { serviceRowHeight } from './service-row'
 import { type Density, MARGIN, NOTE_LINE, PHONE_WIDTH, rowWidth, SLIM_CARD, SPACING } from './sizes'
@@ -83,6 +83,8 @@ const SHORT_NAME_LENGTH = 9
 const LETTER_WIDTH = 8
 /** The width that the workers give up for Add worker, which also uses some of the stage's margin. */
 const ADD_WORKER_ROOM = 32
+/** With the line of its meters, a wide card has room for two rows of tiles. */
+const WIDE_BODY_HEIGHT_MIN = 76
 const SCALE_STEP = 1 / 512
 /** Zones get lanes only if the stage keeps this fraction of the scale that it has without them. */
 const LANES_MIN_SCALE_RATIO = 0.75
@@ -153,7 +155,12 @@ function widestPlan(
   const fits = (columns: number) =>
     (rowWidth(columns, cardWidthMin * magnification) + 2 * MARGIN) * scale <= input.width
   const masterColumns = evenColumns(input.masters.length).find(fits) ?? 1
-  const plans = shapesOf(lanes).map((workers) => ({ ...choice, masterColumns, workers }))
+  const isWide = input.workers.length === 1 && input.balancers.length === 0 && !input.components
+  const plans = shapesOf(lanes).map((shape) => ({
+    ...choice,
+    masterColumns,
+    workers: { ...shape, isWide },
+  }))
   return plans.find((plan) => fitsWidth(input, plan)) ?? plans.at(-1)!
 }
 
@@ -190,7 +197,7 @@ export function workerSizes(input: StageInput, plan: StagePlan) {
   const width = workerWidthAt(plan.workers, input.width / plan.scale)
   const hasComponents =
     plan.hasWorkerComponents && (!components || workers.some((id) => components[id]?.length))
-  const rowsOf = components ? masterRows : workerRows
+  const rowsOf = components ? masterRows : input.workerMasters ? workerMasterRows : workerRows
   const componentRows = hasComponents ? rowsOf(width).length : 0
   const diskRow = input.hasDisks ? diskCable + disk : 0
   const hasOneMeterLine = plan.density !== 'roomy' && width >= METER_LINE_WIDTH
@@ -228,7 +235,8 @@ function workersHeight(input: StageInput, plan: StagePlan): number {
     plan,
   )
   const foot = SPACING[plan.density].padding + Math.max(meterLines, noteLines) * NOTE_LINE
-  const row = head + bodyHeightFor(plan.pods, width) + foot + diskRow
+  const bodyMin = plan.workers.isWide ? WIDE_BODY_HEIGHT_MIN : 0
+  const row = head + Math.max(bodyMin, bodyHeightFor(plan.pods, width)) + foot + diskRow
   return plan.workers.rows * row + workerGaps(plan.workers, plan.magnification)
 }
 

@@ -4,6 +4,7 @@ import { GAP, MARGIN, PHONE_WIDTH, PLANE_LABEL, type RowGeometry, rowWidth, SPAC
 interface Input {
   readonly clients: readonly string[]
   readonly balancers: readonly string[]
+  readonly workerMasters?: readonly string[]
   readonly isBare?: boolean
   readonly hasProvider?: boolean
   /** Defined for a real cluster, whose control plane's card takes the load balancers' place. */
@@ -35,14 +36,17 @@ const PROVIDER_WIDTH = 300
 /**
  * Lays out the top row: label, client, load balancers and provider. The load balancers are centered
  * above the masters if the others have enough space. Otherwise they shift, and finally shrink.
+ * Without one, the client is centered.
  */
 export function placeTopRow(input: Input, { width, y: top, m, density }: RowGeometry): TopRow {
   const { clients, balancers, hasProvider = false, isBare } = input
-  const isLabelAbove = !isBare && width / m < PHONE_WIDTH
+  const hasNoPlane = input.workerMasters !== undefined
+  const isLabelAbove = !isBare && !hasNoPlane && width / m < PHONE_WIDTH
   const y = top + (isLabelAbove ? LABEL_LINE * m : 0)
   const height = SPACING[density].line * m
+  const isDirect = balancers.length === 0 && !hasProvider
   const count = Math.max(1, balancers.length)
-  const start = MARGIN + (isLabelAbove || isBare ? 0 : LABEL_WIDTH_MIN * m)
+  const start = MARGIN + (isLabelAbove || isBare || hasNoPlane ? 0 : LABEL_WIDTH_MIN * m)
   const end = width - MARGIN
   const last = end - (hasProvider ? PROVIDER_WIDTH_MIN * m + GAP : 0)
   const spare = last - start - WIRE_LENGTH * m - rowWidth(count, BALANCER_WIDTH_MIN * m)
@@ -51,9 +55,10 @@ export function placeTopRow(input: Input, { width, y: top, m, density }: RowGeom
   const first = start + lead
   const cardWidth = Math.min(BALANCER_WIDTH * m, (last - first + GAP) / count - GAP)
   const total = rowWidth(count, cardWidth)
-  const left = input.components
-    ? first
-    : Math.max(first, Math.min((width - total) / 2, last - total))
+  const centered = isDirect
+    ? (width - clientWidth) / 2 + lead
+    : Math.min((width - total) / 2, last - total)
+  const left = input.components ? first : Math.max(first, centered)
   const cards = (ids: readonly string[], x: number, length: number) =>
     ids.map((id, i) => [id, { x: x + i * (length + GAP), y, width: length, height }] as const)
   const isAlone = clients.length === 0

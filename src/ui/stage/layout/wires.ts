@@ -1,5 +1,6 @@
 // Routes the wires (the connecting lines between cards and pods) of the machines arrangement.
 import { centre, type Point, type Rect } from '../../base/rect'
+import { heartbeatPath } from './heartbeat-path'
 import { GAP, SPACING } from './sizes'
 import type { StageLayout } from './stage-layout'
 
@@ -31,16 +32,25 @@ export function downWire(from: Rect, to: Rect, row: number): readonly Point[] {
  * Routes a wire between a load balancer and a master, or the client next to it. Wires to hosted
  * masters start below the card that represents them.
  */
-export function entranceWire(
-  { curtain, magnification, density }: StageLayout,
-  balancer: Rect,
-  other: Rect,
-): readonly Point[] {
+export function entranceWire(layout: StageLayout, balancer: Rect, other: Rect): readonly Point[] {
+  const { curtain, magnification, density } = layout
   if (Math.abs(balancer.y - other.y) < 2) return acrossWire(other, balancer)
+  if (layout.workerMasters) return workerMasterWire(layout, balancer, other)
   if (!curtain || curtain.y < balancer.y + balancer.height)
     return downWire(balancer, other, SPACING[density].wireRow * magnification)
   const below = { ...curtain, x: balancer.x, width: balancer.width }
   return downWire(below, other, GAP * magnification)
+}
+
+/** Routes a wire from the top row to a master among the workers, between the workloads' chips. */
+function workerMasterWire(layout: StageLayout, from: Rect, master: Rect): readonly Point[] {
+  const [top, ...rest] = heartbeatPath(layout, master).toReversed() as [Point, ...Point[]]
+  const bottom = from.y + from.height
+  const { x, y } = centre(from)
+  if (Math.abs(top.x - x) < from.width / 2) return [{ x: top.x, y: bottom }, ...rest]
+  // A load balancer has the client at its side.
+  if (layout.workerMasters?.[1]) return [{ x, y: bottom }, { x, y: top.y }, top, ...rest]
+  return [{ x: top.x < x ? from.x : from.x + from.width, y }, { x: top.x, y }, ...rest]
 }
 
 /** Routes a wire from a master to a dedicated etcd machine, through the gap between their rows. */

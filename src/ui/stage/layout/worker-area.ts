@@ -20,11 +20,14 @@ export interface WorkerShape {
   readonly columns: number
   readonly rows: number
   readonly lanes: readonly (readonly [zone: string, workers: readonly string[]])[]
+  /** True for the only worker of a course's cluster, whose card must hold all pods. */
+  readonly isWide?: boolean
 }
 
 export const LANE_HEAD = 32
 const LANE_PADDING = 8
 const LANES_MAX = 6
+const WIDE_CARD_WIDTH_MAX = 2 * CARD_WIDTH_MAX
 
 /** Groups workers by zone. Undefined if there are too many zones, or none with several workers. */
 export function zoneLanes(
@@ -48,7 +51,8 @@ export function stageWidthFor(shape: WorkerShape, cardWidth: number): number {
 
 export function workerWidthAt(shape: WorkerShape, stageWidth: number): number {
   const cards = shape.lanes.length * shape.columns
-  return Math.min(CARD_WIDTH_MAX, (stageWidth - stageWidthFor(shape, 0)) / cards)
+  const widthMax = shape.isWide ? WIDE_CARD_WIDTH_MAX : CARD_WIDTH_MAX
+  return Math.min(widthMax, (stageWidth - stageWidthFor(shape, 0)) / cards)
 }
 
 /** Returns the height of the workers' area without the cards and their disks. */

@@ -42,11 +42,12 @@ export function messagePath(stage: Stage, from: string, to: string): MessagePath
 
 /** Returns the wire that API requests take from one machine to the next. Undefined if there is none. */
 function wireBetween({ model, layout }: Stage, from: string, to: string) {
-  const { clients, balancers, masters, etcd } = model
+  const { clients, balancers, workerMasters: masters = model.masters, etcd } = model
   const [a, b] = [layout.machines.get(from), layout.machines.get(to)]
   if (!a || !b) return undefined
   if (clients.includes(from) && balancers.includes(to)) return entranceWire(layout, b, a)
-  if (balancers.includes(from) && masters.includes(to)) return entranceWire(layout, a, b)
+  const entrances = balancers.length > 0 ? balancers : clients
+  if (entrances.includes(from) && masters.includes(to)) return entranceWire(layout, a, b)
   return masters.includes(from) && etcd.includes(to) ? etcdWire(layout, a, b) : undefined
 }
 

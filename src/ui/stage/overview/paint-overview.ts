@@ -81,7 +81,7 @@ export function repaintOverview(
 }
 
 function planesOf({ layout, planes }: OverviewScene, palette: Palette) {
-  if (layout.tiers) return []
+  if (layout.tiers || layout.workerMasters) return []
   const tone = planes.control.isDown ? 'red' : 'accent'
   return [
     {

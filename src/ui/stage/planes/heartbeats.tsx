@@ -38,11 +38,13 @@ function useHeartbeat(of: MachineFacts | undefined): Heartbeat | undefined {
 
 /**
  * Draws a line from each worker of a small cluster up to the control plane. The lines are absent
- * while the page hides explanations, because they would either reveal a fault or deny it.
+ * while the page hides explanations, because they would either reveal a fault or deny it, and if
+ * the masters are among the workers.
  */
 export function HeartbeatLines() {
   const { model, layout } = useStageContext()
   if (spoilersStore.use(hidesExplanations) || model.workers.length > SMALL_WORKERS_MAX) return null
+  if (model.workerMasters) return null
   // Under a focus, the lines belong to the kubelets, and need the masters' cards to end at.
   const hasKubelets = layout.tiers?.some(({ named }) => named.includes('kubelet'))
   if (layout.tiers && !(hasKubelets && model.masters.length > 0)) return null

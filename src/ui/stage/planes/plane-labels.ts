@@ -31,9 +31,10 @@ export const planeLabelsOf = perSession(({ page, lab, api }) =>
     const isOutdated = state?.diagnosis?.entries.some(
       ({ type, cause }) => type === 'service' && cause?.type === 'deadEndpoint' && !cause.isRemoved,
     )
+    const bypassed = state?.machines.some((one) => one.runsWorkloads) ? 'API' : 'masters'
     const traffic = {
       name: 'Traffic',
-      note: isOutdated ? 'follows outdated rules' : "doesn't need the masters",
+      note: isOutdated ? 'follows outdated rules' : `doesn't need the ${bypassed}`,
     }
     const quorum = state && !state.isInferred && api.get().state !== 'starting' && quorumOf(state)
     if (!quorum || quorum.alive >= quorum.needed)

@@ -7,13 +7,15 @@ import { Card } from '../cards/card'
 import { useStageContext } from '../stage-context'
 import { type PlaneLabel, planeLabelsOf, trafficLabelRect } from './plane-labels'
 
-/** The tinted areas behind the control plane and behind the traffic. */
+/** The tinted areas behind the control plane and behind the traffic. Masters among the workers have none. */
 export function Planes() {
   const { layout } = useStageContext()
   const { control, traffic } = useValue(planeLabelsOf(useSession()))
   return (
     <>
-      <Plane id="control" label={control} labelRect={layout.controlLabel} />
+      {!layout.workerMasters && (
+        <Plane id="control" label={control} labelRect={layout.controlLabel} />
+      )}
       <Plane id="traffic" label={traffic} labelRect={trafficLabelRect(layout)} />
     </>
   )

@@ -1,5 +1,6 @@
 // Lays out Machines as rows: what you want, what runs where, and how it is reached.
 import type { Rect } from '../../base/rect'
+import { WORKER_COMPONENTS, workerMasterRows } from '../layout/component-slots'
 import { placeControlPlane } from '../layout/control-plane'
 import { balancerKey, VISITORS } from '../layout/service-row'
 import {
@@ -137,7 +138,12 @@ function planOf(input: RowsInput, fit: Fit) {
   const control = placeControlPlane(input, { width, y: 0, m: 1, density }, columns)
   const lasting = rows.filter(({ isTransient }) => !isTransient)
   const workersTop = control.bottom + aboveWorkers + (isStacked ? VISITORS_LINE + FOOT : 0)
-  const top = workersTop + head + (fit.hasComponents ? componentRow : 3) + 2
+  const widths = widthsOf(lasting, { width, workerCount: workers.length, isStacked })
+  const componentRows =
+    input.workerMasters && widths.workerWidth >= COMPONENTS_WIDTH
+      ? workerMasterRows(widths.workerWidth, [WORKER_COMPONENTS]).length
+      : 1
+  const top = workersTop + head + (fit.hasComponents ? componentRows * componentRow : 3) + 2
   const workersBottom = height - (isStacked ? FOOT + 2 : 0)
   const room = workersBottom - top - FOOT
   const grouped = lasting.filter(({ namespace }) => namespace && !isProxyNamespace(namespace))
@@ -151,7 +157,6 @@ function planOf(input: RowsInput, fit: Fit) {
   const pitch = clamp(Math.floor(free / (lines + 1)), { min: fit.pitchMin, max: PITCH_MAX })
   const heightOf = (row: Row) =>
     Math.min(room, linesOf(row) * pitch + (headed.has(row) ? HEADING : 0))
-  const widths = widthsOf(lasting, { width, workerCount: workers.length, isStacked })
   const heights = { height, workersTop, workersBottom, top, room, pitch, heightOf }
   return { ...fit, ...widths, ...heights, control, headed, fitsAll: lines * pitch <= free }
 }

@@ -18,22 +18,25 @@ interface WireProps {
 }
 
 /**
- * Draws the wires of the API request path: from the client to the load balancer, on to each master,
+ * Draws the wires of the API request path: from the client to any load balancer, on to each master,
  * and on to any dedicated etcd machines.
  */
 export function EntranceWires() {
   const { model, layout } = useStageContext()
+  const { balancers, clients, workerMasters: masters = model.masters } = model
+  const isDirect = balancers.length === 0 && !model.components
   return (
     <svg className="wires" width={layout.width} height={layout.height} aria-hidden>
       <ControlPlaneWire />
-      {model.balancers.map((balancer) => (
-        <Fragment key={balancer}>
-          {model.clients.map((client) => (
-            <EntranceWire key={client} source={client} target={balancer} />
-          ))}
-          <CurtainWire source={balancer} />
-          {model.masters.map((master) => (
-            <EntranceWire key={master} source={balancer} target={master} />
+      {(isDirect ? clients : balancers).map((entrance) => (
+        <Fragment key={entrance}>
+          {!isDirect &&
+            clients.map((client) => (
+              <EntranceWire key={client} source={client} target={entrance} />
+            ))}
+          <CurtainWire source={entrance} />
+          {masters.map((master) => (
+            <EntranceWire key={master} source={entrance} target={master} />
           ))}
         </Fragment>
       ))}
