@@ -1,6 +1,7 @@
 import { createServer } from 'node:http'
 import type { Server } from 'node:net'
 import { speedMax } from '../../lab/commands/parse-command'
+import { describeSize } from '../../lab/spec/listed-nodes'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { Engine } from '../engine/engine'
 import { clusterFlags, specFromFlags } from './cluster-flags'
@@ -25,8 +26,6 @@ function parseSpeed(text: string): number | 'max' {
   }
   return value
 }
-
-const formatCount = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`
 
 const serveFlags = {
   port: { type: 'string', default: '8001' },
@@ -78,8 +77,7 @@ export async function serveHeadless(
   const server = withTls(createHttpApi(engine), certificates)
   const url = await listen(server, port)
   const state = booted ? 'is up' : 'is not ready'
-  const machines = `${formatCount(spec.masters, 'master')}, ${formatCount(spec.workers, 'worker')}`
-  console.log(`Kubarium ${state}: ${machines}, ${url}`)
+  console.log(`Kubarium ${state}: ${describeSize(spec)}, ${url}`)
   console.log(`  ${kubectlHint(url, certificates)}`)
   console.log(`  curl ${url}/lab/v1/state`)
   return { server, engine }
