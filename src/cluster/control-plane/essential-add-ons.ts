@@ -13,11 +13,14 @@ export const proxyAddOn = (networking: Networking, version?: string): Manifests 
   [resources.DAEMONSETS, proxyDaemonSet(version)],
 ]
 
-export const dnsAddOn = (networking: Networking): Manifests => [
+export const dnsAddOn = (
+  networking: Networking,
+  replicas = dnsDeployment.spec.replicas,
+): Manifests => [
   [resources.CONFIGMAPS, dnsConfiguration],
   [resources.SERVICEACCOUNTS, serviceAccount('coredns')],
   [resources.CLUSTERROLES, dnsRole],
   [resources.CLUSTERROLEBINDINGS, dnsRoleBinding],
   [resources.SERVICES, dnsService(dnsAddress(networking.serviceSubnet))],
-  [resources.DEPLOYMENTS, dnsDeployment],
+  [resources.DEPLOYMENTS, { ...dnsDeployment, spec: { ...dnsDeployment.spec, replicas } }],
 ]

@@ -10,6 +10,7 @@ import {
 } from '../../api/resources'
 import { ApiClient } from '../../client/api-client'
 import { isAlreadyExists, isInvalid } from '../../client/result'
+import { installerOf } from '../../lab/spec/installers'
 import { type ClusterSpec, hasAutoscaler } from '../../lab/spec/spec'
 import { LazyModule } from '../../sim/lazy-module'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
@@ -84,9 +85,10 @@ class Kubeadm {
     yield* this.#install([kubeletClientBinding, proxyBinding, ...policyAgentRoles])
   }
 
-  *markControlPlane(name: string): Task<void> {
+  *markControlPlane(name: string, spec: ClusterSpec): Task<void> {
     if (this.#listedNodes) return
-    const labels = { metadata: { labels: controlPlaneLabels } }
+    const own = installerOf(spec)?.masterLabels?.(spec, name)
+    const labels = { metadata: { labels: { ...controlPlaneLabels, ...own } } }
     while (!(yield* this.#client.patch(NODES, { name }, 'strategic-merge', labels)).ok) {
       yield* this.#sleepBeforeRetry()
     }
@@ -200,7 +202,9 @@ class Kubeadm {
   }
 
   *installDns(spec: ClusterSpec): Task<void> {
-    yield* this.#install(dnsAddOn(installedNetworking(spec)))
+    yield* this.#install(
+      dnsAddOn(installedNetworking(spec), installerOf(spec)?.dnsReplicas?.(spec)),
+    )
   }
 
   *#install(manifests: Manifests): Task<void> {
@@ -285,14 +289,14 @@ export function initControlPlane(nodeName: string, spec: ClusterSpec): ProcessFa
     yield* kubeadm.grantAccess(spec)
     yield* kubeadm.installProxy(spec)
     yield* kubeadm.uploadConfig(spec)
-    yield* kubeadm.markControlPlane(nodeName)
+    yield* kubeadm.markControlPlane(nodeName, spec)
     yield* installRemainingAddOns(kubeadm, spec)
   })
 }
 
 /** The API phase of `kubeadm join --control-plane`: labels the node as a control plane node. */
 export function joinControlPlane(nodeName: string, spec: ClusterSpec): ProcessFactory {
-  return oneShotProcess(spec, (kubeadm) => kubeadm.markControlPlane(nodeName))
+  return oneShotProcess(spec, (kubeadm) => kubeadm.markControlPlane(nodeName, spec))
 }
 
 /** Installs the add-ons of a hosted control plane, whose masters aren't Nodes. */

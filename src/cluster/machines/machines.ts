@@ -471,6 +471,7 @@ export function masterMachine(sim: Simulation, deps: MachineDeps, number: number
     cpu: spec.masterCpu,
     memory: spec.masterMemory,
     master: number,
+    ...(spec.installer && { runtime: spec.runtimes[0] }),
     ...listedFields(listedNode(spec, 'master', number)),
   }
   const units = () => (spec.hosted ? hostedUnits(sim, deps, number) : nodeUnits(deps, node))

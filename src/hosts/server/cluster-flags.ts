@@ -1,4 +1,5 @@
 // The flags that describe a new cluster, for `serve` and `what-if`.
+import { installerOf } from '../../lab/spec/installers'
 import { parseNodeGroups } from '../../lab/spec/node-groups'
 import { parseSpec } from '../../lab/spec/parse-spec'
 import { managedBy, type Preset, presets } from '../../lab/spec/presets'
@@ -19,6 +20,7 @@ import { presetList } from './serve-help'
 
 export const clusterFlags = {
   preset: { type: 'string' },
+  'cluster-name': { type: 'string' },
   masters: { type: 'string' },
   workers: { type: 'string' },
   etcd: { type: 'string' },
@@ -74,6 +76,7 @@ function parseLatencyMicros(name: string, text: string): number {
  * Maps each flag to the spec fields that it overrides in the preset. Later entries take precedence.
  */
 const flagOverrides: { readonly [flag: string]: (text: string) => Partial<ClusterSpec> } = {
+  'cluster-name': (clusterName) => ({ clusterName }),
   masters: (text) => ({ masters: parseIntegerFlag('masters', text, 1, mastersMax) }),
   workers: (text) => ({ workers: parseIntegerFlag('workers', text, 0, workersMax) }),
   etcd: (text) => ({ etcdMachines: parseIntegerFlag('etcd', text, 0, mastersMax) }),
@@ -106,6 +109,9 @@ export function specFromFlags(options: FlagValues): ClusterSpec {
     { ...defaultSpec, ...newClusterDefaults, ...preset.spec },
     ...overrides,
   )
+  if (spec.clusterName !== undefined && !installerOf(spec)?.contextName) {
+    throw new UsageError('--cluster-name needs --preset minikube or --preset kind')
+  }
   const parsed = parseSpec(spec)
   if (!parsed.ok) throw new UsageError(parsed.error.replace(/^spec\./, '--'))
   return parsed.spec

@@ -25,6 +25,7 @@ const flags: readonly (readonly [flag: string, about: string])[] = [
   ['--latency MS', 'latency between two machines, one way, in milliseconds; default 0.5'],
   ['--edge-latency MS', 'extra latency to and from workers, one way'],
   ['--dual-stack', 'IPv4 and IPv6 addresses for nodes, pods and Services'],
+  ['--cluster-name NAME', "minikube's profile, or the name of kind's cluster"],
   ['--seed N', 'seed of all random choices; default 1'],
   ['--speed X', 'virtual seconds per second, or max; default 1'],
   ['--allow-downloads', 'let kubectl, curl and wget in the terminal fetch public HTTPS URLs'],

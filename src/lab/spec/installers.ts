@@ -8,6 +8,10 @@ interface Installer {
   contextName?(spec: ClusterSpec): string
   /** Whether the masters keep kubeadm's NoSchedule taint. */
   taintsMasters(spec: ClusterSpec): boolean
+  /** A merge patch of the labels that kubeadm gives a master. */
+  masterLabels?(spec: ClusterSpec, node: string): { readonly [key: string]: string | null }
+  /** Undefined for kubeadm's number of CoreDNS pods. */
+  dnsReplicas?(spec: ClusterSpec): number | undefined
   /** The difference between the addresses of two successive nodes. */
   readonly addressStep: number
 }
@@ -24,6 +28,11 @@ export const nodePosition = (
 
 const hasSeveralNodes = ({ masters, workers }: ClusterSpec) => masters + workers > 1
 
+export const minikubeLabels = (spec: ClusterSpec, node: string) => ({
+  'minikube.k8s.io/name': clusterNameOf(spec),
+  'minikube.k8s.io/primary': String(node === clusterNameOf(spec)),
+})
+
 const installers: { readonly [name in InstallerName]: Installer } = {
   minikube: {
     nodeName(spec, role, number) {
@@ -32,6 +41,8 @@ const installers: { readonly [name in InstallerName]: Installer } = {
     },
     contextName: clusterNameOf,
     taintsMasters: () => false,
+    masterLabels: minikubeLabels,
+    dnsReplicas: ({ masters }) => (masters === 1 ? 1 : undefined),
     addressStep: 1,
   },
   kind: {
@@ -39,6 +50,9 @@ const installers: { readonly [name in InstallerName]: Installer } = {
       `${clusterNameOf(spec)}-${role === 'master' ? 'control-plane' : role}${number > 1 ? number : ''}`,
     contextName: (spec) => `kind-${clusterNameOf(spec)}`,
     taintsMasters: hasSeveralNodes,
+    masterLabels: (spec) => ({
+      'node.kubernetes.io/exclude-from-external-load-balancers': hasSeveralNodes(spec) ? '' : null,
+    }),
     addressStep: 1,
   },
   killercoda: { taintsMasters: hasSeveralNodes, addressStep: 256 },

@@ -111,6 +111,8 @@ export const presetGroups: readonly PresetGroup[] = [
           ...courseCluster,
           installer: 'minikube',
           firstNodeIp: '192.168.49.2',
+          runtimes: ['docker'],
+          serviceCidr: '10.96.0.0/12',
           masterCpu: '4',
           masterMemory: '8Gi',
           localStorage: { className: 'standard', provisioner: 'k8s.io/minikube-hostpath' },

@@ -92,7 +92,10 @@ export interface ClusterSpec {
   readonly masterCpu: string
   readonly masterMemory: string
   readonly podsPerNode: number
-  /** The container runtimes, assigned to the workers round-robin. Masters always use containerd. */
+  /**
+   * The container runtimes, assigned to the workers round-robin. Masters use containerd, or with an
+   * `installer` the first runtime.
+   */
   readonly runtimes: readonly RuntimeName[]
   readonly zones: readonly string[]
   /** The one-way latency between two machines. Jitter adds up to a fifth. */
