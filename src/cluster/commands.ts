@@ -125,6 +125,14 @@ function unknownMachine(sim: Simulation, names: readonly string[]): string | und
   return `there is no machine "${missing}"; there are ${existing}`
 }
 
+function mapPort(
+  { sim, machineDeps }: CommandContext,
+  { machine, hostPort, port }: Extract<LabCommand, { type: 'mapPort' }>,
+): undefined {
+  const { ip } = sim.machine(machine) as Machine
+  machineDeps.publicAddresses.localPorts.set(hostPort, { host: ip, port })
+}
+
 function machinesIn(command: MachineCommand): string[] {
   if ('machine' in command) return [command.machine]
   if ('groups' in command) return command.groups.flat()
@@ -250,6 +258,8 @@ export function perform(context: CommandContext, command: LabCommand): string | 
         return cloud.perform({ type: 'deleteInstance', machine: command.machine })
       }
       return removeWorker(machine(command.machine))
+    case 'mapPort':
+      return mapPort(context, command)
     case 'addStandIns':
       return void machineDeps.images.addStandIns(command)
     case 'loadImage':

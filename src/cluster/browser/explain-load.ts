@@ -13,6 +13,11 @@ import { newestMember } from '../etcd-members'
 import type { LabHost } from '../lab-program/lab-program'
 import type { Exchange } from './web-client'
 
+const localPortAdvice: { readonly [installer: string]: string } = {
+  minikube: ' An Ingress or a LoadBalancer Service needs minikube tunnel.',
+  kind: " A node's port needs extraPortMappings in kind's configuration.",
+}
+
 /** Returns the connection test's cause and advice. Undefined unless the load failed. */
 export function causeOf(lab: LabHost, { url, result, hops }: Exchange): string | undefined {
   const status = typeof result === 'string' ? 0 : result.status
@@ -23,8 +28,11 @@ export function causeOf(lab: LabHost, { url, result, hops }: Exchange): string |
     return hop && hopText(hop)
   }
   const reachedService = hops.some(({ type }) => type === 'service')
-  if (result === 'ERR_CONNECTION_REFUSED' && isLoopbackHost(url.host) && !reachedService)
-    return `Nothing listens on port ${url.port} of this computer. Keep kubectl port-forward or kubectl proxy running. A port-forward ends with its pod.`
+  const isLocal =
+    isLoopbackHost(lab.publicAddresses.resolve(url.host) ?? url.host) &&
+    !lab.publicAddresses.localPorts.has(url.port)
+  if (result === 'ERR_CONNECTION_REFUSED' && isLocal && !reachedService)
+    return `Nothing listens on port ${url.port} of this computer. Keep kubectl port-forward or kubectl proxy running. A port-forward ends with its pod.${localPortAdvice[lab.spec.installer ?? ''] ?? ''}`
   const response = { status, body: '', latencyMicros: 0, hops, mend: suggestFix(hops, status) }
   const diagnosed = lab.trafficDeps.diagnose(response, url.text)
   const broken = brokenHopOf(diagnosed.hops ?? [])

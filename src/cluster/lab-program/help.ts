@@ -18,6 +18,7 @@ export const refusals: { readonly [type in CommandType]?: string } = {
   awaitLine: 'use "wait" instead',
   closeShell: 'use "exit" instead',
   setImageTag: 'use "docker" instead',
+  mapPort: 'use "kubectl port-forward", or kind\'s extraPortMappings',
   addStandIns: onlyCopy,
   addDisks: onlyCopy,
   finishDownload: 'use "curl" or "wget" instead',

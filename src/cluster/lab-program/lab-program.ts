@@ -12,6 +12,7 @@ import { hiddenReasonTexts } from '../../lab/explanations/hidden-reasons'
 import { formatReport } from '../../lab/explanations/result'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { respondingPod } from '../../lab/traffic/hop-text'
+import type { PublicAddresses } from '../../node/network/public-addresses'
 import type { Simulation } from '../../sim/simulation'
 import { type Future, type Task, wait } from '../../sim/task'
 import { type Micros, minutes, seconds } from '../../sim/time'
@@ -30,6 +31,7 @@ export interface LabHost {
   readonly sim: Simulation
   readonly spec: ClusterSpec
   readonly actions: UserActions
+  readonly publicAddresses: PublicAddresses
   readonly trafficDeps: TrafficDeps
   readonly lessonSteps: LessonSteps
   readonly commandLog: CommandLog

@@ -55,6 +55,7 @@ export function addMachines(sim: Simulation, deps: MachineDeps): void {
     isMachine: (ip) => ip === balancerIp || isNodeIp(sim, ip),
     machineAddresses: new Map(hasApiBalancer(spec) ? [[balancerName(spec), balancerIp]] : []),
     publicAddresses,
+    localPorts: publicAddresses.localPorts,
   })
   const createLaptop = (env: ProcessEnv) => {
     const { Laptop, loginOptions } = deps.extras()

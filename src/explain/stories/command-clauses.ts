@@ -67,6 +67,8 @@ export function describeCommand(step: StepAction): string {
       return 'stopped the traffic'
     case 'addWorker':
       return 'added a worker'
+    case 'mapPort':
+      return `mapped localhost:${command.hostPort} to ${command.machine}`
     case 'removeWorker':
       return `removed ${command.machine}`
     case 'stopInstance':

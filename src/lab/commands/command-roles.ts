@@ -45,6 +45,7 @@ export const commandRoles = {
   awaitLine: 'neither',
   closeShell: 'neither',
   finishDownload: 'neither',
+  mapPort: 'neither',
   writeFile: 'neither',
   writeDirectory: 'neither',
   describeImage: 'neither',

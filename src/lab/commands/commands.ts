@@ -166,6 +166,13 @@ export type LabCommand =
    * Powers a worker off and removes it from the lab permanently. Its Node object is not deleted.
    */
   | { readonly type: 'removeWorker'; readonly machine: string }
+  /** Forwards `hostPort` of `localhost` on the user's computer to a machine's port. */
+  | {
+      readonly type: 'mapPort'
+      readonly machine: string
+      readonly hostPort: number
+      readonly port: number
+    }
   /** Stops, starts or permanently deletes a cloud instance, as the provider's console would. */
   | {
       readonly type: 'stopInstance' | 'startInstance' | 'deleteInstance'

@@ -95,6 +95,7 @@ const validCommands: { readonly [type in LabCommand['type']]: readonly object[] 
   writeDirectory: [{ path: 'web', files: [{ name: 'templates/.keep', data: '' }] }],
   writeFile: [{ path: 'web.yaml', text: 'kind: Pod' }],
   addWorker: [{}, { cpu: '500m', memory: '8Gi', zone: 'a' }, { own: true }],
+  mapPort: [{ machine: 'worker-1', hostPort: 8080, port: 30_080 }],
   removeWorker: [{ machine: 'worker-1' }],
   stopInstance: [{ machine: 'worker-1' }],
   startInstance: [{ machine: 'worker-1' }],

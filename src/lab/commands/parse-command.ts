@@ -114,6 +114,7 @@ const networkGroups: Check = (value) => {
     ? undefined
     : `must have 1 to ${groupSizeMax} machines in each list`
 }
+const portNumber = integerBetween(1, 65_535)
 const quotaMax = 1_000_000
 const requestsPerSecondMax = 1_000
 const requestTimeoutSecondsMax = 30
@@ -194,6 +195,7 @@ export const checksByType: { readonly [type in LabCommand['type']]: Checks } = {
   finishDownload: { url: nonEmptyString, result: downloadResult },
   writeFile: { path: nonEmptyString, text: fileText },
   writeDirectory: { path: innerPath, files: listOf(fields({ name: innerPath, data: bytes })) },
+  mapPort: { machine: nonEmptyString, hostPort: portNumber, port: portNumber },
   addWorker: {
     cpu: optional(size),
     memory: optional(size),

@@ -104,6 +104,7 @@ export function stepBegunBy(input: UntimedInput): StepChecks | undefined {
 const setupCommands: ReadonlySet<string> = new Set([
   'addWorker',
   'removeWorker',
+  'mapPort',
   'describeImage',
   'loadImage',
   'setImageTag',

@@ -1,4 +1,5 @@
 import type { AddressRange } from '../../api/machinery/address-range'
+import type { LocalPorts } from '../../userland/net/local-ports'
 import type { PortService } from '../../userland/net/network'
 import type { Packet } from './packet'
 import type { PublicAddresses } from './public-addresses'
@@ -21,6 +22,8 @@ export interface DatapathOptions {
   readonly isMachine?: (ip: string) => boolean
   /** For a machine outside the cluster: the addresses of the machines that it knows by name. */
   readonly machineAddresses?: ReadonlyMap<string, string>
+  /** Undefined except on the user's computer. */
+  readonly localPorts?: LocalPorts
   /** The machine's IPv6 address. Undefined if it has none. */
   readonly ip6?: string
   /**

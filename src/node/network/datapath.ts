@@ -193,7 +193,10 @@ export class Datapath implements Process, MachineHttp {
     target: Target,
     outgoing: OutgoingRequest,
   ): Future<Reply> {
-    if (from === 'internet') return this.#fromInternet(target, outgoing)
+    const localPorts = isLoopbackHost(target.host) ? this.#options.localPorts : undefined
+    const mapped = localPorts?.get(target.port)
+    if (mapped) return this.#startRequest(mapped.isInternal ? 'node' : 'internet', mapped, outgoing)
+    if (from === 'internet' && !localPorts) return this.#fromInternet(target, outgoing)
     const { host, port } = target
     const { payload, timeout, trace } = outgoing
     const source = typeof from === 'string' ? this.#env.self.ip : from.ip

@@ -1,5 +1,6 @@
 import { canonicalAddress, parseAddress } from '../../api/machinery/address-range'
 import { parseIpv4 } from '../../std/ipv4'
+import type { LocalPorts } from '../../userland/net/local-ports'
 import type { NetworkPayload, Transport } from '../../userland/net/network'
 
 /** The source address of a client on the internet. */
@@ -22,6 +23,7 @@ export interface PublicRoute {
  * addresses. All processes of a simulation share one instance.
  */
 export class PublicAddresses {
+  readonly localPorts: LocalPorts = new Map()
   readonly #routes = new Map<string, PublicRoute>()
   readonly #names = new Map<string, string>()
 
