@@ -541,6 +541,7 @@ export class Cluster {
     >,
   ): Inspection | undefined {
     if (request.kind === 'scripts') return this.scripts.inspect()
+    if (request.kind === 'carryOver') return this.laptop.carryOver()
     if (request.kind === 'files') return this.laptop.homeFiles()
     if (
       request.kind === 'charts' ||
@@ -567,7 +568,7 @@ export class Cluster {
     const requests = this.#machineDeps.requests.counts.list(this.sim.now)
     return {
       ...state,
-      ...this.#laptopProcess.browserState,
+      ...this.#laptopProcess.labState,
       ...(requests && { requests }),
       ...(steps && { steps }),
       ...(deadlines.length > 0 && { deadlines }),

@@ -6,6 +6,7 @@ import type { Diagnosis } from './diagnosis/diagnosis'
 import type { AutoState } from './explanations/auto'
 import type { ActionReport } from './explanations/result'
 import type { StepStatus } from './lessons/lesson-step'
+import type { ClusterRequest } from './spec/cluster-request'
 import type { BrowserState } from './traffic/browser'
 import type { RequestCount } from './traffic/requests'
 import type { WebPage } from './traffic/web-page'
@@ -70,6 +71,8 @@ export interface LabState {
   readonly browser?: BrowserState
   /** The page that the browser shows. Undefined if it shows an error, or nothing yet. */
   readonly webPage?: WebPage | undefined
+  /** Undefined unless the user's latest `minikube start` or `kind create` needs another run. */
+  readonly clusterRequest?: ClusterRequest
   /** The failed requests of all streams, including stopped ones. Undefined if there are none. */
   readonly failedRequests?: number
   /** The requests of the last minute, by route and outcome. Undefined if there were none. */

@@ -11,7 +11,7 @@ const path = require('node:path')
 const table = {
   ui: [
     'engine/(client|(attached|waiting)-client|delayed-transport|lab-calls|protocol|request-handler)',
-    'engine/(apply-copy|download/(clone|github|route)|trial-worker)',
+    'engine/(apply-copy|carry-over|download/(clone|github|route)|trial-worker)',
     'what-if/(fixes|pool|report|run-report|shortcut|text|trial)',
     'class',
     'lessons',
@@ -115,8 +115,8 @@ const table = {
     'shell',
     'net',
     'files',
-    'lab/(inspections/(charts|inspection)|commands/commands|lesson-checks/words)',
     'lab/(commands/(docker|parse-command)|host/clone)',
+    'lab/(inspections/(charts|inspection)|commands/commands|lesson-checks/words|spec)',
     'client',
     'api',
     'sim',

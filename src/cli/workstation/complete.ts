@@ -9,7 +9,7 @@ import { noInput, outputTo } from '../../userland/shell/streams'
 import type { Environment } from '../kubectl/environment'
 import { runKubectl } from '../kubectl/kubectl'
 import { completeHelm } from './helm-program'
-import { completeMinikube } from './minikube/minikube'
+import { completeInstaller } from './installer/programs'
 
 /**
  * The API server connection and the clock for Tab completion. Both are read-only, so completion
@@ -42,7 +42,8 @@ export function* complete(
   const [name = '', ...words] = before
   if (name === 'lab') return { from, words: deps.completeLab(words, prefix) }
   if (name === 'helm') return { from, words: completeHelm(words, prefix) ?? candidates }
-  if (name === 'minikube') return { from, words: completeMinikube(words, prefix) }
+  if (name === 'minikube' || name === 'kind')
+    return { from, words: completeInstaller(before, prefix) ?? candidates }
   if (!/^(.*\/)?k(ubectl)?$/.test(name)) return { from, words: candidates }
   let output = ''
   try {

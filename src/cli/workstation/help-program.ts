@@ -22,7 +22,7 @@ export const workstationHelp: Program = helpWith(
   `  curl, wget      Request a node port, an Ingress or a load balancer
   ssh NODE        Log in to a machine, which has systemctl, journalctl and crictl
   lab             Power machines off, cut the network or send traffic: "lab help"
-  minikube        The commands that tutorials use: "minikube help"
+  minikube, kind  The commands that tutorials use: "minikube help"
   vi, nano, code  Open a file in the page's editor`,
 )
 

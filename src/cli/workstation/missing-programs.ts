@@ -4,12 +4,6 @@ import { CliFailure } from '../cobra/failure'
 
 const ownTerminal = '"Use my own kubectl" or "npm run serve" in a clone of Kubarium'
 
-export const advice = {
-  newCluster: 'Choose "New cluster" in the page to create another cluster.',
-  buildImage:
-    'Write a Dockerfile in the editor and choose "Build image…", which loads it on every node.',
-}
-
 const alternatives: readonly (readonly [names: string, advice: string])[] = [
   [
     'helmfile k9s stern kubectl-krew krew istioctl linkerd argocd flux skaffold tilt velero kn',

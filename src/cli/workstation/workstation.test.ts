@@ -60,11 +60,7 @@ it.each([
   ['ssh worker-1 tmux', 127, 'no tmux, so choose "New shell"'],
   ['ssh worker-1 tcpdump', 127, 'no tcpdump, so test a connection with "curl -v URL"'],
   ['ssh worker-1 traceroute master-1', 127, '"apt-get update; apt-get install traceroute"'],
-  [
-    'minikube docker-env',
-    1,
-    'Kubarium doesn\'t simulate "minikube docker-env". Write a Dockerfile',
-  ],
+  ['minikube docker-env', 1, 'incompatible with multi-node clusters'],
   ['minikube tunnel', 1, '"minikube service NAME --url"'],
   ['minikube start --cpus=4', 0, "Kubarium doesn't simulate --cpus"],
   ['minikube service web', 1, "Service 'web' was not found in 'default' namespace"],

@@ -48,6 +48,10 @@ export class ObjectWrites {
     this.#etcd = etcd
   }
 
+  get isEmpty(): boolean {
+    return this.#entries.size === 0
+  }
+
   /**
    * Starts tracking a request that the user is sending. The caller passes a successful response to
    * the returned function.

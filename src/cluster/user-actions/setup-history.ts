@@ -21,6 +21,10 @@ export class SetupHistory {
     this.#hasTyped ||= isSetup(command)
   }
 
+  get commands(): readonly LabCommand[] {
+    return this.#commands
+  }
+
   /** The images that the user built or described. */
   images(): readonly string[] {
     return this.#commands.flatMap((command) => {

@@ -26,9 +26,9 @@ export class LaptopProcess implements Process {
     return this.#laptop
   }
 
-  /** Undefined while the browser is closed. */
-  get browserState(): Pick<LabState, 'browser' | 'webPage'> | undefined {
-    return this.#laptop?.browser.state
+  get labState(): Pick<LabState, 'browser' | 'webPage' | 'clusterRequest'> {
+    const clusterRequest = this.#laptop?.installer.request
+    return { ...this.#laptop?.browser.state, ...(clusterRequest && { clusterRequest }) }
   }
 
   get pendingDownloads(): readonly string[] {

@@ -1,9 +1,10 @@
-import type { FileContent } from '../../api/pki/files'
+import type { Kubeconfig } from '../../api/pki/kubeconfig'
 import type { HostComputer } from '../../cli/login/host-computer'
 import { examBashrc } from '../../cli/login/installed-tools'
 import { type LoginOptions, machineComputer } from '../../cli/login/machine-computer'
 import type { DockerHost } from '../../cli/workstation/docker/host'
 import { examHelp, workstationHelp } from '../../cli/workstation/help-program'
+import type { InstallerState } from '../../cli/workstation/installer/host'
 import { editableSizeMax, isSyncedFile } from '../../cli/workstation/synced-files'
 import { userTools } from '../../cli/workstation/user-tools'
 import { createWorkstation, home, owner } from '../../cli/workstation/workstation'
@@ -11,7 +12,11 @@ import type { Connection, HiddenReason } from '../../client/connection'
 import type { ApiRequest } from '../../client/request'
 import type { TypedLineResult } from '../../lab/commands/commands'
 import type { DirectoryFile } from '../../lab/inspections/charts'
-import type { CompletionInspection, FilesInspection } from '../../lab/inspections/inspection'
+import type {
+  CarryOver,
+  CompletionInspection,
+  FilesInspection,
+} from '../../lab/inspections/inspection'
 import type { ProgramBody } from '../../lab/lab'
 import type { HomeFile } from '../../lab/runs/outcome'
 import { isExam } from '../../lab/spec/spec'
@@ -29,19 +34,20 @@ import { BrowserLauncher } from '../browser/launcher'
 import { type LabHost, labProgram } from '../lab-program/lab-program'
 import { machineNetwork } from '../machine-network'
 import { listFiles } from '../user-actions/home-files'
+import { copyHome, outlivesCluster } from './carry-over'
 import { dockerHost } from './docker-host'
 import { Downloads } from './downloads'
 import { hostAdvice } from './host-advice'
 import { kubectlDial } from './kubectl-dial'
 import { MachineConsole } from './machine-console'
-import { minikubeHost } from './minikube-host'
+import { minikubeFiles, minikubeHost } from './minikube-host'
 import { type RootSession, rootSession } from './root-session'
 import { exitFrame, type OnFrame, Shells } from './shells'
 import { workstationPlugin } from './workstation-network'
 
 interface LaptopOptions {
-  readonly kubeconfig: FileContent
   readonly images: UserImages
+  readonly kubeconfig: Kubeconfig
   /** The settings of a login on the first master. */
   readonly masterLogin: () => LoginOptions
 }
@@ -52,9 +58,10 @@ interface LaptopOptions {
  */
 export class Laptop {
   readonly downloads = new Downloads()
+  readonly installer: InstallerState = {}
   readonly browser: BrowserLauncher
   readonly #env: ProcessEnv
-  readonly #kubeconfig: FileContent
+  readonly #kubeconfig: Kubeconfig
   /** Undefined unless this is an exam cluster. */
   readonly #console: MachineConsole | undefined
   #workstation: { readonly computer: HostComputer; readonly shells: Shells } | undefined
@@ -168,6 +175,12 @@ export class Laptop {
     }
   }
 
+  carryOver(): CarryOver {
+    const files = this.homeDirectory
+    const images = this.#lab.actions.setup.commands.filter(outlivesCluster)
+    return { kind: 'carryOver', commands: [...(files ? copyHome(files) : []), ...images] }
+  }
+
   /** Opens an interactive shell on a terminal. */
   open({ query }: Pick<ApiRequest, 'query'>, onFrame: OnFrame): Connection {
     onFrame({ type: 'open' })
@@ -233,14 +246,19 @@ export class Laptop {
   #startWorkstation() {
     if (this.#workstation) return this.#workstation
     const env = this.#env
-    const { actions, sim, spec } = this.#lab
+    const { actions, spec } = this.#lab
     const computer = createWorkstation(env, {
       ...this.#tools(env, workstationHelp),
       kubeconfig: this.#kubeconfig,
-      docker: this.#docker,
       network: machineNetwork(env, workstationPlugin(env)),
+      minikubeFiles: minikubeFiles(spec, this.#kubeconfig),
       minikube: {
-        ...minikubeHost(sim, spec, kubectlDial(env, actions)),
+        ...minikubeHost(this.#lab, {
+          dial: kubectlDial(env, actions),
+          kubeconfig: this.#kubeconfig,
+          state: this.installer,
+        }),
+        docker: this.#docker,
         openPage: (process, url) => this.browser.open(process, [url]),
       },
     })

@@ -63,7 +63,7 @@ export interface StateChange {
    */
   readonly names?: readonly string[]
   /** The fields that `state` omits, because they haven't changed. */
-  readonly kept?: readonly ('requests' | 'diagnosis' | 'browser' | 'webPage')[]
+  readonly kept?: readonly ('requests' | 'diagnosis' | 'browser' | 'webPage' | 'clusterRequest')[]
 }
 
 /** The difference between a run's captions and those that were last sent. */

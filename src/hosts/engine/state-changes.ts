@@ -2,7 +2,7 @@ import type { LabState, MachineState } from '../../lab/state'
 import type { StateChange } from './protocol'
 
 /** The large fields that keep their identity while they don't change. */
-const keptFields = ['requests', 'diagnosis', 'browser', 'webPage'] as const
+const keptFields = ['requests', 'diagnosis', 'browser', 'webPage', 'clusterRequest'] as const
 
 /** Computes the difference between successive lab states, so that only changes are sent to the page. */
 export class StateChanges {

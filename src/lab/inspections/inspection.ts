@@ -2,6 +2,7 @@ import type { AutoscalerReport } from '../../api/autoscaler-report'
 import type { Deadline } from '../../api/deadline'
 import type { KubeObject } from '../../api/object'
 import type { StepId, StepObject } from '../../sim/causes'
+import type { LabCommand } from '../commands/commands'
 import type { StoryAnchor } from '../explanations/story'
 import type { UserObjectsInspection } from '../runs/user-objects'
 import type { ChartFilesRequest, ChartInspection, HelmRequest } from './charts'
@@ -38,6 +39,7 @@ export type InspectRequest =
   | { readonly kind: 'recording' }
   /** Lists the files in the home directory on the user's computer. */
   | { readonly kind: 'files' }
+  | { readonly kind: 'carryOver' }
   | ChartFilesRequest
   | HelmRequest
   | HistoryRequest
@@ -328,6 +330,7 @@ export type Inspection =
   | ComponentInspection
   | ControllerInspection
   | FilesInspection
+  | CarryOver
   | ChartInspection
   | HistoryInspection
   | IncidentsInspection
@@ -382,4 +385,10 @@ export interface LinkMessage {
   readonly arrivesAt: number
   /** Whether the message will be lost instead of delivered. */
   readonly lost: boolean
+}
+
+/** The first inputs of a new run, which give it this run's home directory and images. */
+export interface CarryOver {
+  readonly kind: 'carryOver'
+  readonly commands: readonly LabCommand[]
 }

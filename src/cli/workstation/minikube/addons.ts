@@ -2,20 +2,16 @@
 
 import type { Deployment } from '../../../api/generated/apps-v1'
 import { type KubeObject, resourcePath } from '../../../api/object'
-import { DAEMONSETS, DEPLOYMENTS, NAMESPACES } from '../../../api/resources'
+import { DAEMONSETS, DEPLOYMENTS, NAMESPACES, PODS } from '../../../api/resources'
 import type { ApiResponse } from '../../../client/request'
 import { type Task, wait } from '../../../sim/task'
-import { minutes, seconds } from '../../../sim/time'
 import type { Process } from '../../../userland/shell/process'
 import { CliFailure } from '../../cobra/failure'
 import { bodyOf, statusOf } from '../../kubectl/failure'
+import { poll } from '../installer/poll'
 import type { MinikubeCall } from './host'
 import { type AddOn, type Manifests, type MinikubeHost, primaryNode } from './host'
 import { formatTable } from './table'
-
-const pollInterval = seconds(1)
-/** minikube's default `--wait-timeout`. */
-const waitTimeout = minutes(6)
 
 const foregroundDeletion = {
   apiVersion: 'v1',
@@ -25,7 +21,8 @@ const foregroundDeletion = {
 
 type Manifest = Manifests[number]
 
-export function* addons({ host, process, flags }: MinikubeCall): Task<number> {
+export function* addons(call: MinikubeCall): Task<number> {
+  const { host, process, flags } = call
   const [verb, name, ...others] = flags.operands
   const all = host.addOns(primaryNode(host)?.ip)
   if (verb === 'list') {
@@ -37,6 +34,16 @@ export function* addons({ host, process, flags }: MinikubeCall): Task<number> {
   if ((verb !== 'enable' && verb !== 'disable') || name === undefined || others.length > 0) {
     throw new CliFailure('usage: minikube addons (list | enable NAME | disable NAME)')
   }
+  yield* setAddOn(call, name, verb)
+  return 0
+}
+
+export function* setAddOn(
+  { host, process }: MinikubeCall,
+  name: string,
+  verb: 'enable' | 'disable',
+): Task<void> {
+  const all = host.addOns(primaryNode(host)?.ip)
   if (!Object.hasOwn(all, name)) {
     const names = Object.keys(all).join(', ')
     throw new CliFailure(`Kubarium doesn't simulate the addon ${name}. It has ${names}.`)
@@ -46,7 +53,6 @@ export function* addons({ host, process, flags }: MinikubeCall): Task<number> {
   yield* verb === 'enable' ? enable(host, process, addOn) : disable(host, process, addOn)
   yield* process.print(`The '${name}' addon is ${verb}d\n`)
   if (verb === 'enable' && addOn.note) yield* process.print(`${addOn.note}\n`)
-  return 0
 }
 
 /** An add-on counts as enabled if its Deployment exists, or else its first object. */
@@ -75,7 +81,7 @@ function* enable(host: MinikubeHost, process: Process, addOn: AddOn): Task<void>
  */
 function* disable(host: MinikubeHost, process: Process, addOn: AddOn): Task<void> {
   const { manifests, whenReady = [] } = addOn
-  const isWorkload = ([ref]: Manifest) => ref === DEPLOYMENTS || ref === DAEMONSETS
+  const isWorkload = ([ref]: Manifest) => ref === DEPLOYMENTS || ref === DAEMONSETS || ref === PODS
   const others = manifests.filter((manifest) => !isWorkload(manifest)).reverse()
   for (const manifest of [...whenReady, ...manifests.filter(isWorkload), ...others]) {
     const body = isWorkload(manifest) ? foregroundDeletion : undefined
@@ -86,15 +92,6 @@ function* disable(host: MinikubeHost, process: Process, addOn: AddOn): Task<void
     yield* poll(process, `${kindAndName(manifest)} to be deleted`, function* () {
       return !(yield* get(host, manifest))
     })
-  }
-}
-
-/** Polls until `isDone` returns true. `goal` completes the sentence "Waiting for…". */
-function* poll(process: Process, goal: string, isDone: () => Task<boolean>): Task<void> {
-  for (let waited = 0; !(yield* isDone()); waited += pollInterval) {
-    if (waited === 0) yield* process.print(`Waiting for ${goal}...\n`)
-    if (waited >= waitTimeout) throw new CliFailure(`timed out waiting for ${goal}`)
-    yield* wait(process.computer.sleep(pollInterval))
   }
 }
 

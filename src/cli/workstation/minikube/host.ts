@@ -2,18 +2,9 @@
 
 import type { ResourceRef } from '../../../api/object'
 import type { Task } from '../../../sim/task'
-import type { Flags } from '../../../std/pflag/flags'
+import type { LocalPorts } from '../../../userland/net/local-ports'
 import type { Process } from '../../../userland/shell/process'
-import type { Server } from '../../kubectl/environment'
-
-/** A machine that runs a kubelet or is meant to. */
-export interface NodeMachine {
-  readonly name: string
-  readonly ip: string
-  readonly isMaster: boolean
-  readonly isOn: boolean
-  isRunning(process: string): boolean
-}
+import type { InstallerCall, InstallerHost, NodeMachine } from '../installer/host'
 
 export type Manifests = readonly (readonly [ResourceRef, object])[]
 
@@ -26,31 +17,26 @@ export interface AddOn {
   readonly note?: string
 }
 
-export interface MinikubeHost {
-  /** The API server, with the administrator's rights whatever the user's current context is. */
-  readonly server: Server
-  /** Whether a cloud provider or MetalLB gives addresses to Services of type LoadBalancer. */
-  readonly hasLoadBalancers: boolean
+export interface MinikubeHost extends InstallerHost {
+  readonly localPorts: LocalPorts
   /** Does what `xdg-open URL` does. */
   openPage(process: Process, url: string): Task<number>
-  /** Returns the masters that are Nodes, and then the workers. */
-  nodes(): readonly NodeMachine[]
   /** Returns each add-on by minikube's name, or the reason why this cluster can't have it. */
   addOns(nodeIp: string | undefined): { readonly [name: string]: AddOn | string }
 }
 
-/** One run of a subcommand. */
-export interface MinikubeCall {
-  readonly host: MinikubeHost
-  readonly process: Process
-  readonly flags: Flags
+export interface MinikubeCall extends InstallerCall<MinikubeHost> {
+  readonly profile: string
 }
 
+/** Whether the cluster has the preset `minikube`. Most commands also work in other clusters. */
+export const isMinikube = ({ spec }: MinikubeHost): boolean => spec.installer === 'minikube'
+
 /**
- * Returns the machine that stands for minikube's only node: the first worker that is on, or else
- * the first such master. Undefined if all are off.
+ * Returns minikube's first node that is on. In other clusters, the first such worker stands for it
+ * if there is one. Undefined if all are off.
  */
 export function primaryNode(host: MinikubeHost): NodeMachine | undefined {
   const running = host.nodes().filter(({ isOn }) => isOn)
-  return running.find(({ isMaster }) => !isMaster) ?? running[0]
+  return running.find(({ isMaster }) => !isMaster && !isMinikube(host)) ?? running[0]
 }

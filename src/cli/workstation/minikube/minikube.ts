@@ -1,6 +1,5 @@
 // A stand-in for the minikube commands that tutorials use. It acts on the simulated cluster.
 
-import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { defineFlags } from '../../../std/pflag/flags'
@@ -8,13 +7,24 @@ import { reportUnsimulated } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
 import { type Command, type CommandTable, commandTree } from '../../cobra/command'
 import { type Cli, parseCommandLine } from '../../cobra/dispatch'
-import { CliFailure, exitCodeOf } from '../../cobra/failure'
+import { exitCodeOf } from '../../cobra/failure'
+import { minikubeDockerEnv, minikubeImage } from '../docker/node-images'
+import { existingCluster } from '../installer/lifecycle'
 import { kubectlAlias } from '../kubectl-alias'
-import { advice } from '../missing-programs'
 import { addons } from './addons'
-import type { MinikubeCall, MinikubeHost } from './host'
+import { isMinikube, type MinikubeCall, type MinikubeHost } from './host'
 import { ip, node, ssh, status } from './nodes'
+import {
+  remove,
+  requireProfile,
+  requireRunning,
+  showProfile,
+  start,
+  stop,
+  updateContext,
+} from './profile'
 import { service } from './service'
+import { tunnel } from './tunnel'
 
 /**
  * The real minikube inspects its machine before it prints an address. Scripts rely on that delay,
@@ -31,15 +41,30 @@ const usage = `This is Kubarium's stand-in for minikube. It acts on the simulate
   minikube addons list             List the addons, to enable or disable
   minikube status                  Show the state of each node
   minikube node list               List the nodes with their addresses
+  minikube image load IMAGE        Copy an image from Docker to the nodes
+
+With the preset "minikube":
+
+  minikube start                   Start the cluster, with --nodes, --ha, --addons or -p
+  minikube stop | delete           Stop the cluster and keep its data, or delete it
+  minikube node add                Add a worker. There are also stop, start and delete
+  minikube tunnel                  Serve LoadBalancer Services and Ingresses at 127.0.0.1
 `
 
 const nodeFlag = defineFlags({ string: 'n|node' })
 
+const imageCommand = (program: typeof minikubeImage): CommandTable<MinikubeCall>[string] => ({
+  run: ({ host, process, flags }) => program(host.docker, process, flags.operands),
+  flagParsing: 'none',
+})
+
 const commands: CommandTable<MinikubeCall> = {
   addons: { run: addons },
+  'docker-env': imageCommand(minikubeDockerEnv),
+  image: imageCommand(minikubeImage),
   ip: { run: ip, flags: nodeFlag },
   kubectl: { run: kubectl, flagParsing: 'none' },
-  node: { run: node, flagParsing: 'none' },
+  node: { run: node, flags: defineFlags({ bool: 'control-plane worker' }) },
   service: {
     run: service,
     flags: defineFlags({ bool: 'all https url', string: 'format interval n|namespace wait' }),
@@ -47,33 +72,45 @@ const commands: CommandTable<MinikubeCall> = {
   ssh: { run: ssh, flags: nodeFlag, flagParsing: 'leading' },
   start: { run: start, flagParsing: 'none' },
   status: { run: status, flags: defineFlags({ string: 'f|format n|node o|output' }) },
-  tunnel: { run: tunnel, flagParsing: 'none' },
+  tunnel: { run: tunnel, flags: defineFlags({ bool: 'c|cleanup', string: 'bind-address' }) },
   version: { run: version, flagParsing: 'none' },
 }
 
-const unsimulatedFlags = ['format', 'interval', 'output', 'wait']
+/** The commands that Kubarium's own clusters don't have. */
+const profileCommands: CommandTable<MinikubeCall> = {
+  delete: { run: remove, flags: defineFlags({ bool: 'all purge' }) },
+  profile: { run: showProfile },
+  stop: { run: stop, flags: defineFlags({ bool: 'all keep-context-active' }) },
+  'update-context': { run: updateContext },
+}
+
+const needRunningCluster = ['addons', 'docker-env', 'image', 'ip', 'service', 'ssh', 'tunnel']
+const needProfile = [...needRunningCluster, 'node', 'status', 'stop', 'update-context']
+
+const unsimulatedFlags = [
+  'alsologtostderr',
+  'bind-address',
+  'format',
+  'interval',
+  'output',
+  'purge',
+  'wait',
+]
 
 /** What to use instead of minikube's other subcommands. */
 const alternatives: readonly (readonly [names: string, sentence: string])[] = [
   ['dashboard', "The page's stage and tables show the same objects."],
   ['stop pause unpause', 'Pause the clock, or power machines off on the stage.'],
-  ['delete profile config', advice.newCluster],
-  ['image cache docker-env podman-env', advice.buildImage],
+  ['delete profile config', 'Choose "New cluster" in the page to create another cluster.'],
+  ['cache podman-env', 'Use "minikube image load".'],
   ['mount cp', 'Copy files to a node with "scp FILE NODE:PATH".'],
   ['logs', 'Run "minikube ssh", and then "journalctl -u kubelet".'],
   ['update-context', "The cluster's address never changes."],
 ]
 
-/** The subcommands and their verbs, for Tab completion. */
-export function completeMinikube(args: readonly string[], prefix: string): readonly string[] {
-  const verbs = args[0] === 'addons' ? ['disable', 'enable', 'list'] : []
-  const words = args.length === 0 ? Object.keys(commands) : args.length === 1 ? verbs : []
-  return words.filter((word) => word.startsWith(prefix))
-}
-
 const minikube: Cli<Command<MinikubeCall>> = {
   root: commandTree('minikube', commands),
-  globalFlags: [],
+  globalFlags: defineFlags({ bool: 'alsologtostderr' }),
   describeUnknownCommand(word) {
     const [, sentence = 'Run "minikube help" for the commands that work.'] =
       alternatives.find(([names]) => names.split(' ').includes(word)) ?? []
@@ -83,16 +120,31 @@ const minikube: Cli<Command<MinikubeCall>> = {
     unknownFlag ? `unknown flag, or Kubarium doesn't simulate it: ${unknownFlag}` : message,
 }
 
+const withProfiles = {
+  ...minikube,
+  root: commandTree('minikube', { ...commands, ...profileCommands }),
+}
+
 export function minikubeProgram(host: MinikubeHost): Program {
   return (process) => exitCodeOf(run(host, process), ({ message }) => process.reportError(message))
 }
 
 function* run(host: MinikubeHost, process: Process): Task<unknown> {
-  const { profile, args } = withoutProfile(process.args.slice(1))
-  if (profile !== 'minikube') yield* reportUnsimulated(process, ['--profile'])
+  const active = existingCluster(host, 'minikube') ?? 'minikube'
+  const { profile = active, args } = withoutProfile(process.args.slice(1))
+  const { installer } = host.spec
+  if (!installer && profile !== active) yield* reportUnsimulated(process, ['--profile'])
   if (args[0] === 'help') return yield* process.print(usage)
-  const { command, flags } = yield* parseCommandLine(minikube, args, process.errors)
-  if (flags.is('help') || !command.run) return yield* process.print(usage)
+  const { command, flags } = yield* parseCommandLine(
+    installer ? withProfiles : minikube,
+    args,
+    process.errors,
+  )
+  const isStartHelp = command.run === start && args.some((arg) => arg === '--help' || arg === '-h')
+  if (flags.is('help') || isStartHelp || !command.run) return yield* process.print(usage)
+  const call = { host, process, flags, profile }
+  if (installer && needProfile.includes(command.name)) requireProfile(call)
+  if (isMinikube(host) && needRunningCluster.includes(command.name)) requireRunning(call)
   if (command.run === ip || command.run === service)
     yield* wait(process.computer.sleep(startupTime))
   const ignored = flags.names.filter((name) => unsimulatedFlags.includes(name))
@@ -100,15 +152,18 @@ function* run(host: MinikubeHost, process: Process): Task<unknown> {
     process,
     ignored.map((name) => `--${name}`),
   )
-  return yield* command.run({ host, process, flags })
+  return yield* command.run(call)
 }
 
 /** Removes the global flag `-p` or `--profile`, which may come anywhere before `--`. */
-function withoutProfile(args: readonly string[]): { profile: string; args: readonly string[] } {
+function withoutProfile(args: readonly string[]): { profile?: string; args: readonly string[] } {
   const index = args.findIndex((arg) => /^(--$|(-p|--profile)(=|$))/.test(arg))
   const flag = args[index]
-  const isInCommand = args.slice(0, index).some((arg) => arg === 'ssh' || arg === 'kubectl')
-  if (flag === undefined || flag === '--' || isInCommand) return { profile: 'minikube', args }
+  // In `minikube ssh mkdir -p DIR`, the flag belongs to the other program.
+  const isInCommand = args
+    .slice(0, index)
+    .some((arg, at) => (arg === 'ssh' || arg === 'kubectl') && !args[at + 1]?.startsWith('-'))
+  if (flag === undefined || flag === '--' || isInCommand) return { args }
   const [, value] = flag.split('=')
   const profile = value ?? args[index + 1] ?? ''
   return { profile, args: args.toSpliced(index, value === undefined ? 2 : 1) }
@@ -117,26 +172,6 @@ function withoutProfile(args: readonly string[]): { profile: string; args: reado
 function kubectl({ process, flags: { operands: args } }: MinikubeCall): Task<number> {
   const dashes = args.indexOf('--')
   return kubectlAlias(process, dashes < 0 ? args : args.toSpliced(dashes, 1))
-}
-
-function* start({ host, process, flags }: MinikubeCall): Task<void> {
-  const given = flags.operands.filter((arg) => arg.startsWith('-'))
-  const notice = notSimulatedNotice(given.map((arg) => arg.replace(/=.*/s, '')))
-  if (notice) yield* process.reportError(`${notice}. ${advice.newCluster}`)
-  const nodes = host.nodes()
-  const stopped = nodes.find(({ isOn }) => !isOn)
-  if (stopped) throw new CliFailure(`${stopped.name} is off. Run "lab powerOn ${stopped.name}".`)
-  const count = `${nodes.length} ${nodes.length === 1 ? 'node' : 'nodes'}`
-  yield* process.print(`The cluster is already running with ${count}, and kubectl is set up.\n`)
-}
-
-function* tunnel({ host, process }: MinikubeCall): Task<void> {
-  if (!host.hasLoadBalancers) {
-    throw new CliFailure(
-      'Kubarium doesn\'t simulate "minikube tunnel". Run "minikube service NAME --url", or "minikube addons enable metallb".',
-    )
-  }
-  yield* process.print('No tunnel is needed. LoadBalancer Services get an external IP here.\n')
 }
 
 function* version({ process }: MinikubeCall): Task<void> {

@@ -4,14 +4,20 @@ import type { Service } from '../../../api/generated/core-v1'
 import { keyOf, resourcePath } from '../../../api/object'
 import { SERVICES } from '../../../api/resources'
 import { type Task, wait } from '../../../sim/task'
+import { keepRunning } from '../../../userland/shell/process'
 import { CliFailure } from '../../cobra/failure'
 import type { ObjectList } from '../../kubectl/client'
 import { bodyOf } from '../../kubectl/failure'
-import type { MinikubeCall } from './host'
+import { isMinikube, type MinikubeCall } from './host'
 import { selectNode } from './nodes'
 import { formatTable } from './table'
+import { Forwards, loopback, targetsOf } from './tunnel'
 
-export function* service({ host, process, flags }: MinikubeCall): Task<number> {
+/** The start of Linux's range of ephemeral ports. */
+const firstLocalPort = 32_768
+
+export function* service(call: MinikubeCall): Task<number> {
+  const { host, process, flags } = call
   const names = flags.operands
   const isList = names[0] === 'list'
   if (names.length === 0 && !flags.is('all')) {
@@ -27,7 +33,7 @@ export function* service({ host, process, flags }: MinikubeCall): Task<number> {
   }
   const services = flags.is('all') ? items : names.map((name) => find(items, name, namespace))
   const urls = services.flatMap((service) => nodePortsOf(service, origin).map(({ url }) => url))
-  if (urls.length === 0) throw noNodePort(services[0])
+  if (urls.length === 0) return yield* forward(call, services[0])
   if (flags.is('url')) {
     yield* process.print(`${urls.join('\n')}\n`)
     return 0
@@ -36,6 +42,27 @@ export function* service({ host, process, flags }: MinikubeCall): Task<number> {
   yield* process.print(serviceTable(services, origin))
   yield* process.print(`* Opening service ${keyOf(first)} in default browser...\n`)
   return yield* host.openPage(process, urls[0] as string)
+}
+
+/** Forwards local ports to a Service without node ports, until the process is killed. */
+function* forward(
+  { host, process, flags }: MinikubeCall,
+  service: Service | undefined,
+): Task<number> {
+  const targets = service && isMinikube(host) ? targetsOf(service) : []
+  if (!service || targets.length === 0) throw noNodePort(service)
+  const forwards = new Forwards(host, process)
+  const urls = targets.map((target) => {
+    let port = firstLocalPort
+    while (!forwards.add(port, target)) port++
+    return `${flags.is('https') ? 'https' : 'http'}://${loopback}:${port}`
+  })
+  yield* process.reportError(
+    `service ${keyOf(service)} has no node port, so its URL works only while this command runs.`,
+  )
+  yield* process.print(`${urls.join('\n')}\n`)
+  if (!flags.is('url')) yield* host.openPage(process, urls[0] as string)
+  return keepRunning
 }
 
 function find(services: readonly Service[], name: string, namespace?: string): Service {

@@ -1,0 +1,134 @@
+import { describe, expect, it } from 'vitest'
+import { specFromFlags } from '../../../hosts/server/cluster-flags'
+import { scenario } from '../../../testing/scenario/scenario'
+import { workstationAt } from '../../../testing/workstation/workstation'
+
+function boot(preset: string) {
+  const lab = scenario(specFromFlags({ preset }))
+  lab.boot()
+  const { type } = workstationAt(lab)
+  const run = (line: string) => {
+    const { stdout, stderr } = type(line)
+    return stdout + stderr
+  }
+  return { cluster: lab.cluster, type, run }
+}
+
+const welcome = 'Welcome to nginx'
+
+describe('minikube', () => {
+  const { cluster, type, run } = boot('minikube')
+
+  it('starts the unused cluster after a first `delete`, and reports ignored flags', () => {
+    expect(type('minikube delete; minikube status').exitCode).toBe(85)
+    expect(type('minikube start --cpus 2 --addons=ingress,metrics-server')).toMatchObject({
+      stderr: expect.stringContaining("doesn't simulate --cpus,"),
+      exitCode: 0,
+    })
+    expect(run('kubectl get no -l minikube.k8s.io/primary=true -o wide')).toContain('docker://')
+    expect(run('kubectl -n kube-system get deploy coredns')).toContain('1/1')
+  })
+
+  it("has the cluster's CA in ~/.minikube", () => {
+    run(`openssl genrsa -out a.key 2048; openssl req -new -key a.key -subj /CN=ann -out a.csr
+openssl x509 -req -in a.csr -CA .minikube/ca.crt -CAkey .minikube/ca.key -CAcreateserial -out a.crt
+kubectl config set-credentials ann --client-certificate a.crt --client-key a.key`)
+    expect(run('kubectl --user ann get pods')).toContain('User "ann" cannot list')
+  })
+
+  it('serves load balancers and Ingresses at 127.0.0.1 only while the tunnel runs', () => {
+    run(`kubectl create deploy web --image nginx
+kubectl expose deploy web --port 8080 --target-port 80 --type LoadBalancer
+kubectl create ingress web --rule "web.127.0.0.1.nip.io/*=web:8080"; minikube tunnel & sleep 20`)
+    expect(run('kubectl get svc/web ing/web')).toMatch(/ 127\.0\.0\.1 .* 192\.168\.49\.2 /s)
+    expect(run('curl web.127.0.0.1.nip.io')).toContain(welcome)
+    expect(run('curl localhost:8080')).toContain(welcome)
+    expect(run('minikube tunnel')).toContain('already running')
+    expect(run('kill %1; wait; kubectl get svc web')).toContain('<pending>')
+    run('xdg-open http://web.127.0.0.1.nip.io; sleep 1')
+    expect(JSON.stringify(cluster.physicalState().browser)).toContain('needs minikube tunnel')
+  })
+
+  it('forwards a port to a ClusterIP Service while `service` runs', () => {
+    run('kubectl expose deploy web --name inner --port 80; minikube service inner --url > url &')
+    expect(run('sleep 3; curl $(cat url)')).toContain(welcome)
+    expect(type('kill $!; wait; curl $(cat url)').exitCode).toBe(7)
+  })
+
+  it('keeps the data over `stop` and `start`', () => {
+    expect(type('minikube stop; minikube status').exitCode).toBe(7)
+    expect(run('kubectl get pods')).toContain('localhost:8080 was refused')
+    expect(run('minikube start; curl $(minikube service web --url)')).toContain(welcome)
+    expect(run('sleep 60; kubectl top nodes')).toContain('minikube ')
+  })
+
+  it('adds, stops, starts and deletes a worker', () => {
+    const workers = 'kubectl get node -l minikube.k8s.io/primary=false'
+    expect(run(`minikube node add; ${workers}`)).toMatch(/minikube-m02 +Ready/)
+    expect(run('minikube ip')).toBe('192.168.49.2\n')
+    expect(run('minikube node stop m02; minikube status')).toContain('Worker\nhost: Stopped')
+    expect(run('minikube node start m02; minikube ssh -p minikube -n m02 hostname')).toMatch(
+      /m02\n$/,
+    )
+    expect(run(`minikube node delete m02; ${workers}`)).toContain('No resources found')
+  })
+
+  it.each([
+    ['minikube start -p a --ha -n 4', 'minikube --cluster-name a --masters 3 --workers 1,'],
+    ['kind create cluster', '--preset kind,'],
+    ['minikube start -p "a b"', 'not a valid cluster name'],
+    ['minikube start --nodes 9999', 'at most 100 nodes'],
+    ['minikube delete; minikube start', '--preset minikube,'],
+  ])('`%s` fails with "%s"', (line, text) => {
+    expect(type(line)).toMatchObject({ stderr: expect.stringContaining(text), exitCode: 1 })
+  })
+})
+
+describe('kind', () => {
+  const { cluster, type, run } = boot('kind')
+  const create = (config: string) =>
+    `kind create cluster --config - <<EOF\nkind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\n${config}\nEOF`
+  const twoNodes = create(`networking: {disableDefaultCNI: true}
+nodes:
+- role: worker
+  labels: {tier: web}
+- extraPortMappings: [{containerPort: 30080, hostPort: 8080}]
+  kubeadmConfigPatches:
+  - "{kind: InitConfiguration, nodeRegistration: {kubeletExtraArgs: {node-labels: ingress-ready=true}}}"`)
+
+  it.each([
+    ['nodes: [{role: master}]', '"master" is not a valid node role'],
+    ['nodes: [{role: worker}]', 'at least one control-plane node'],
+    ['nodes: [{rol: worker}]', 'field rol not found in type v1alpha4.Node'],
+    ['nodes: 3', 'is not a list'],
+    ['nodes: [{extraPortMappings: [{hostPort: 70000}]}]', 'invalid port number: 70000'],
+  ])('rejects `%s`', (config, error) => expect(run(create(config))).toContain(error))
+
+  it('gives the running cluster the workers, labels and ports of the first creation', () => {
+    expect(run(twoNodes)).toContain("doesn't simulate disableDefaultCNI")
+    expect(run('kubectl get no -l tier=web -o name')).toBe('node/kind-worker\n')
+    expect(run('kubectl describe no -l ingress-ready=true')).toContain('control-plane:NoSchedule')
+    run(
+      'kubectl create deploy web --image nginx; kubectl create svc nodeport web --tcp 80 --node-port 30080',
+    )
+    expect(run('sleep 15; curl localhost:8080')).toContain(welcome)
+    expect(type('curl localhost:30080').exitCode).toBe(7)
+    run('xdg-open http://localhost:8080; sleep 1')
+    expect(JSON.stringify(cluster.physicalState().webPage)).toContain(welcome)
+    expect(cluster.actions.setup.describe()).toMatchObject([
+      { type: 'addWorker' },
+      { type: 'mapPort' },
+    ])
+  })
+
+  it('creates the running cluster again, but needs another run after `delete`', () => {
+    expect(type(twoNodes).exitCode).toBe(0)
+    expect(run('kind get kubeconfig > k; kubectl --kubeconfig k get svc')).toContain('web')
+    expect(run('kind delete cluster; kind get clusters')).toContain('No kind clusters found.')
+    expect(type(twoNodes).exitCode).toBe(1)
+    expect(cluster.physicalState().clusterRequest?.spec).toMatchObject({
+      installer: 'kind',
+      workers: 1,
+    })
+  })
+})

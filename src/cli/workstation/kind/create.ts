@@ -1,0 +1,95 @@
+// `kind create cluster`.
+
+import type { Task } from '../../../sim/task'
+import { bytesOf, textOf } from '../../../std/bytes'
+import { formatCommandLine } from '../../../std/command-line'
+import type { Fields } from '../../../std/plain-object'
+import { reportUnsimulated } from '../../../userland/shell/options'
+import { readAll, readPath } from '../../../userland/shell/streams'
+import { unwrapFile } from '../../cobra/failure'
+import type { InstallerCall, InstallerHost } from '../installer/host'
+import {
+  createCluster,
+  getNode,
+  patchNode,
+  perform,
+  requireCluster,
+  workerCount,
+} from '../installer/lifecycle'
+import { decode, defaultConfig, parseConfig } from './config'
+
+const configBytesMax = 256 * 1024
+
+/** Prints to standard error, as kind does with everything but data. */
+export function* log({ process, flags }: InstallerCall, line: string): Task<void> {
+  if (!flags.is('quiet')) yield* process.errors.write(bytesOf(`${line}\n`))
+}
+
+export const nameOf = ({ process, flags }: InstallerCall, configured = 'kind'): string =>
+  flags.get('name') || process.variables.get('KIND_CLUSTER_NAME') || configured
+
+export function* create(call: InstallerCall): Task<void> {
+  const { host, process } = call
+  const document = yield* readConfig(call)
+  const config = document ? parseConfig(document) : defaultConfig
+  const name = nameOf(call, config.name)
+  const masters = config.nodes.filter(({ isMaster }) => isMaster).length
+  const wanted = {
+    installer: 'kind',
+    name,
+    masters,
+    workers: config.nodes.length - masters,
+  } as const
+  yield* reportUnsimulated(process, config.ignored)
+  requireCluster(call, wanted, repeatedCommand(call, name, document))
+  yield* log(call, `Creating cluster "${name}" ...`)
+  const wasSingleNode = host.nodes().length === 1
+  yield* createCluster(call, wanted)
+  for (const [index, { name: machine }] of host.nodes().entries()) {
+    const { labels = {}, ports = [] } = config.nodes[index] ?? {}
+    if (index === 0 && wasSingleNode && workerCount(host) > 0) yield* reserveMaster(host, machine)
+    if (Object.keys(labels).length > 0) yield* patchNode(host, machine, { metadata: { labels } })
+    for (const mapping of ports) perform(host, { type: 'mapPort', machine, ...mapping })
+  }
+  yield* log(call, `Set kubectl context to "kind-${name}"`)
+  yield* log(
+    call,
+    `You can now use your cluster with:\n\nkubectl cluster-info --context kind-${name}`,
+  )
+}
+
+/** Undefined without `--config`. */
+function* readConfig({ process, flags }: InstallerCall): Task<Fields | undefined> {
+  const path = flags.get('config')
+  if (!path) return undefined
+  if (path === '-') return decode(textOf(yield* readAll(process.input, configBytesMax)))
+  const operation = `failed to create cluster: error reading file: open ${path}`
+  return decode(textOf(unwrapFile(yield* readPath(process.files, path), operation)))
+}
+
+/** The command for another run, which has only the files of the home directory. */
+function repeatedCommand(
+  { process, flags }: InstallerCall,
+  name: string,
+  document?: Fields,
+): string {
+  const command = `kind create cluster --name ${name}`
+  if (!document) return command
+  const path = flags.text('config')
+  const isAtHome = `${process.files.cwd}/`.startsWith(`${process.variables.get('HOME')}/`)
+  return isAtHome && /^(\.\/)?\w/.test(path)
+    ? `${command} ${formatCommandLine(['--config', path])}`
+    : `${formatCommandLine(['echo', JSON.stringify(document)])} | ${command} --config -`
+}
+
+/** Restores kubeadm's taint and label, which kind removes only from a cluster's single node. */
+function* reserveMaster(host: InstallerHost, name: string): Task<void> {
+  const key = 'node-role.kubernetes.io/control-plane'
+  const taints = (yield* getNode(host, name))?.spec?.taints ?? []
+  yield* patchNode(host, name, {
+    metadata: { labels: { 'node.kubernetes.io/exclude-from-external-load-balancers': '' } },
+    spec: {
+      taints: [...taints.filter((taint) => taint.key !== key), { key, effect: 'NoSchedule' }],
+    },
+  })
+}
