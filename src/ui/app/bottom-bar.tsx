@@ -34,6 +34,7 @@ import { Welcome } from '../welcome/welcome'
 import { AccessOffer } from './access-offer'
 import { paceSession } from './auto-pacing'
 import { ClassButton, ClassCopy } from './class-slots'
+import { ClusterRequestOffer } from './cluster-request-offer'
 import { DetailsButton, ManifestButton } from './panel-buttons'
 import { alternateDrawers, isPanelShown, toggleTerminal, useOpenPanels } from './panels'
 
@@ -101,6 +102,7 @@ export default function BottomBar() {
         <AccessOffer />
       </Needs>
       <Needs capability="lessons">
+        {isPresent && <ClusterRequestOffer />}
         {isPresent && <DemoRemoval />}
         {isPresent && <Welcome onStartLesson={() => startFirstLesson(page)} />}
       </Needs>
