@@ -93,7 +93,8 @@ function ingressesFor(host: string, list: ListObjects): IngressHost[] {
   )
   return matching.map((ingress) => {
     const { ip, hostname } = ingress.status?.loadBalancer?.ingress?.[0] ?? {}
-    const address = ip ?? hostname
+    // kind's controller publishes `localhost`, but curl's `--resolve` needs an IP address.
+    const address = ip ?? (hostname === 'localhost' ? '127.0.0.1' : hostname)
     const gate = `Ingress ${keyOf(ingress)}`
     if (address !== undefined) return { gate, address }
     const className = classNameOf(ingress)

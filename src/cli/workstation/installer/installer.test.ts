@@ -121,6 +121,12 @@ nodes:
     ])
   })
 
+  it('advises an IP address for an Ingress at localhost', () => {
+    run(`kubectl create ingress web --rule a.test/=web:80
+kubectl patch ingress web --subresource status -p 'status: {loadBalancer: {ingress: [{hostname: localhost}]}}'`)
+    expect(run('curl a.test')).toContain('--resolve a.test:80:127.0.0.1')
+  })
+
   it('creates the running cluster again, but needs another run after `delete`', () => {
     expect(type(twoNodes).exitCode).toBe(0)
     expect(run('kind get kubeconfig > k; kubectl --kubeconfig k get svc')).toContain('web')
