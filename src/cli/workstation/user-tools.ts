@@ -14,7 +14,6 @@ import { ssh } from './ssh'
 
 const dockerModule = new LazyModule(() => import('./docker/docker'))
 const gitModule = new LazyModule(() => import('./git'))
-
 const kubectxModule = new LazyModule(() => import('./kubectx'))
 
 interface UserToolsOptions extends KubectlHost, Pick<UserTools, 'download' | 'adviceForHost'> {

@@ -145,8 +145,8 @@ describe('commands', () => {
     expect(extra).toEqual({ ok: false, error: `${type}: unknown field "colour"` })
     for (const field of Object.keys(command).filter((name) => name !== 'type')) {
       const original = (command as { readonly [name: string]: unknown })[field]
-      // An empty string is valid as the content of a file, and an empty list in some commands.
-      const valid = type === 'writeFile' && field === 'text' ? '' : original
+      // An empty string is valid as the content of a file or a form, and an empty list in some commands.
+      const valid = (type === 'writeFile' && field === 'text') || field === 'form' ? '' : original
       const acceptsEmptyLists = ['beginStep', 'addStandIns', 'addDisks', 'writeDirectory'].includes(
         type,
       )
