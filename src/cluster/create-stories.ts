@@ -1,13 +1,22 @@
 import { Auto, type AutoSources } from '../explain/beats/auto'
+import type { Results } from '../explain/results/results'
 import { Stories } from '../explain/stories/stories'
 import type { Topology } from '../explain/stories/topology'
 import type { Diagnosis } from '../lab/diagnosis/diagnosis'
 import type { ActionReport } from '../lab/explanations/result'
+import type { StepStatus } from '../lab/lessons/lesson-step'
 import { type ClusterSpec, hasApiBalancer } from '../lab/spec/spec'
 import type { CauseStep } from '../sim/causes'
+import type { Simulation } from '../sim/simulation'
 import { balancerName, masterNames, outsideName } from './addresses'
-import type { Cluster } from './cluster'
 import { memberOn } from './etcd-members'
+
+interface ObservedCluster {
+  readonly sim: Simulation
+  readonly spec: ClusterSpec
+  readonly results: Results
+  readonly stepStatuses: readonly StepStatus[] | undefined
+}
 
 export function topologyOf(spec: ClusterSpec): Topology {
   return {
@@ -22,13 +31,13 @@ export function topologyOf(spec: ClusterSpec): Topology {
 }
 
 /** Creates the reader of a cluster's cause record that answers Follow and Why. */
-export function createStories({ sim, spec }: Cluster): Stories {
+export function createStories({ sim, spec }: ObservedCluster): Stories {
   return new Stories(sim.causes, topologyOf(spec))
 }
 
 /** Creates the reader of a cluster's cause record that paces the clock. It reads from now on. */
 export function createAuto(
-  cluster: Cluster,
+  cluster: ObservedCluster,
   { diagnose, commandCount }: Pick<AutoSources, 'diagnose' | 'commandCount'>,
 ): Auto {
   const { sim, spec } = cluster
@@ -53,7 +62,7 @@ export function createAuto(
 }
 
 /** Returns the members that a candidate asks, or those that have voted for a new leader. */
-function votersOf({ sim }: Cluster, { verb, machine }: CauseStep): readonly string[] {
+function votersOf({ sim }: ObservedCluster, { verb, machine }: CauseStep): readonly string[] {
   const inspect = (machine: string) => memberOn(sim.machine(machine))?.inspect()
   const self = inspect(machine)
   if (!self || verb === 'stepDown') return []
