@@ -2,7 +2,7 @@
 import type { ClusterSpec } from './spec'
 
 /** With this many nodes, the addresses after any valid `firstNodeIp` stay in its network. */
-const installerNodesMax = 100
+export const installerNodesMax = 100
 
 /** Names what rules out the spec's `installer` or `firstNodeIp`. Undefined if nothing does. */
 export function installerConflict(spec: ClusterSpec): string | undefined {

@@ -3,8 +3,8 @@ import { specFromFlags } from '../../../hosts/server/cluster-flags'
 import { scenario } from '../../../testing/scenario/scenario'
 import { workstationAt } from '../../../testing/workstation/workstation'
 
-function boot(preset: string) {
-  const lab = scenario(specFromFlags({ preset }))
+function boot(preset: string, workers = '0') {
+  const lab = scenario(specFromFlags({ preset, workers }))
   lab.boot()
   const { type } = workstationAt(lab)
   const run = (line: string) => {
@@ -77,6 +77,7 @@ kubectl create ingress web --rule "web.127.0.0.1.nip.io/*=web:8080"; minikube tu
     ['minikube start -p a --ha -n 4', 'minikube --cluster-name a --masters 3 --workers 1,'],
     ['kind create cluster', '--preset kind,'],
     ['minikube start -p "a b"', 'not a valid cluster name'],
+    ['minikube start -p localhost', 'not a valid cluster name'],
     ['minikube start --nodes 9999', 'at most 100 nodes'],
     ['minikube delete; minikube start', '--preset minikube,'],
   ])('`%s` fails with "%s"', (line, text) => {
@@ -85,7 +86,7 @@ kubectl create ingress web --rule "web.127.0.0.1.nip.io/*=web:8080"; minikube tu
 })
 
 describe('kind', () => {
-  const { cluster, type, run } = boot('kind')
+  const { cluster, type, run } = boot('kind', '1')
   const create = (config: string) =>
     `kind create cluster --config - <<EOF\nkind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\n${config}\nEOF`
   const twoNodes = create(`networking: {disableDefaultCNI: true}
@@ -104,7 +105,11 @@ nodes:
     ['nodes: [{extraPortMappings: [{hostPort: 70000}]}]', 'invalid port number: 70000'],
   ])('rejects `%s`', (config, error) => expect(run(create(config))).toContain(error))
 
-  it('gives the running cluster the workers, labels and ports of the first creation', () => {
+  it("needs another run for a first worker, which changes the master's role", () => {
+    expect(boot('kind').run(twoNodes)).toContain('--preset kind --workers 1,')
+  })
+
+  it('gives the running cluster the labels and ports of the first creation', () => {
     expect(run(twoNodes)).toContain("doesn't simulate disableDefaultCNI")
     expect(run('kubectl get no -l tier=web -o name')).toBe('node/kind-worker\n')
     expect(run('kubectl describe no -l ingress-ready=true')).toContain('control-plane:NoSchedule')
@@ -115,10 +120,7 @@ nodes:
     expect(type('curl localhost:30080').exitCode).toBe(7)
     run('xdg-open http://localhost:8080; sleep 1')
     expect(JSON.stringify(cluster.physicalState().webPage)).toContain(welcome)
-    expect(cluster.actions.setup.describe()).toMatchObject([
-      { type: 'addWorker' },
-      { type: 'mapPort' },
-    ])
+    expect(cluster.actions.setup.describe()).toMatchObject([{ type: 'mapPort' }])
   })
 
   it('advises an IP address for an Ingress at localhost', () => {

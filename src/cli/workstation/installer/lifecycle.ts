@@ -6,7 +6,9 @@ import { formatTime } from '../../../api/machinery/time'
 import { resourcePath } from '../../../api/object'
 import { NODES } from '../../../api/resources'
 import type { LabCommand } from '../../../lab/commands/commands'
-import { clusterNameOf } from '../../../lab/spec/installers'
+import { installerNodesMax } from '../../../lab/spec/installer-limits'
+import { clusterNameOf, hasUntaintedMasters } from '../../../lab/spec/installers'
+import { parseSpec } from '../../../lab/spec/parse-spec'
 import { type Preset, presets, specOf } from '../../../lab/spec/presets'
 import { type InstallerName, mastersMax } from '../../../lab/spec/spec'
 import { type Task, wait } from '../../../sim/task'
@@ -17,11 +19,6 @@ import { bodyOf } from '../../kubectl/failure'
 import type { InstallerCall, InstallerHost, NodeMachine } from './host'
 import { updateKubeconfig } from './kubeconfig'
 import { poll, pollInterval } from './poll'
-
-/** The nodes' addresses must fit into one /24. */
-const nodesMax = 100
-/** A cluster's name starts those of its nodes, which are at most 63 characters long. */
-const validName = /^[a-z0-9]([-a-z0-9.]{0,46}[a-z0-9])?$/
 
 /**
  * How long a restarted control plane needs after its Node is Ready, mostly for the old leases to
@@ -56,6 +53,8 @@ function canBecome(host: InstallerHost, { installer, name, masters, workers }: W
   const { spec, state } = host
   if (spec.installer !== installer || clusterNameOf(spec) !== name || spec.masters !== masters)
     return false
+  // kind installs a single node's master without the taint, and every other master with it.
+  if (hasUntaintedMasters(spec) !== hasUntaintedMasters({ ...spec, workers })) return false
   if (state.isDeleted && (state.isCreated || host.isUsed())) return false
   return state.isCreated ? workers === workerCount(host) : workers >= workerCount(host)
 }
@@ -70,14 +69,14 @@ export function requireCluster(
   command: string,
 ): void {
   const { installer, name, masters, workers } = wanted
-  if (!validName.test(name)) {
+  if (!parseSpec({ clusterName: name }).ok) {
     throw new CliFailure(
-      `'${name}' is not a valid cluster name. Use up to 48 lowercase letters, digits, "-" and ".".`,
+      `'${name}' is not a valid cluster name. Use up to 48 lowercase letters, digits and "-", but no host name such as localhost.`,
     )
   }
-  if (masters > mastersMax || masters + workers > nodesMax) {
+  if (masters > mastersMax || masters + workers > installerNodesMax) {
     throw new CliFailure(
-      `Kubarium creates at most ${nodesMax} nodes here, and ${mastersMax} of the control plane.`,
+      `Kubarium creates at most ${installerNodesMax} nodes here, and ${mastersMax} of the control plane.`,
     )
   }
   if (canBecome(host, wanted)) return
@@ -133,8 +132,8 @@ export function deleteCluster(call: InstallerCall): void {
 export function* addWorkers(call: InstallerCall, count: number): Task<void> {
   const { host } = call
   const known = host.nodes().length
-  if (known + count > nodesMax)
-    throw new CliFailure(`Kubarium creates at most ${nodesMax} nodes here.`)
+  if (known + count > installerNodesMax)
+    throw new CliFailure(`Kubarium creates at most ${installerNodesMax} nodes here.`)
   for (let added = 0; added < count; added++) perform(host, { type: 'addWorker' })
   yield* startNodes(call, host.nodes().slice(known))
 }
@@ -167,7 +166,7 @@ export function* stopNode(
 }
 
 /** Undefined if the Node doesn't exist, or the API doesn't respond. */
-export function* getNode(host: InstallerHost, name: string): Task<Node | undefined> {
+function* getNode(host: InstallerHost, name: string): Task<Node | undefined> {
   const response = yield* wait(
     host.server.send<Node>({ method: 'GET', path: resourcePath(NODES, { name }) }),
   )

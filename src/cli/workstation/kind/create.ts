@@ -7,15 +7,8 @@ import type { Fields } from '../../../std/plain-object'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import { readAll, readPath } from '../../../userland/shell/streams'
 import { unwrapFile } from '../../cobra/failure'
-import type { InstallerCall, InstallerHost } from '../installer/host'
-import {
-  createCluster,
-  getNode,
-  patchNode,
-  perform,
-  requireCluster,
-  workerCount,
-} from '../installer/lifecycle'
+import type { InstallerCall } from '../installer/host'
+import { createCluster, patchNode, perform, requireCluster } from '../installer/lifecycle'
 import { decode, defaultConfig, parseConfig } from './config'
 
 const configBytesMax = 256 * 1024
@@ -43,11 +36,9 @@ export function* create(call: InstallerCall): Task<void> {
   yield* reportUnsimulated(process, config.ignored)
   requireCluster(call, wanted, repeatedCommand(call, name, document))
   yield* log(call, `Creating cluster "${name}" ...`)
-  const wasSingleNode = host.nodes().length === 1
   yield* createCluster(call, wanted)
   for (const [index, { name: machine }] of host.nodes().entries()) {
     const { labels = {}, ports = [] } = config.nodes[index] ?? {}
-    if (index === 0 && wasSingleNode && workerCount(host) > 0) yield* reserveMaster(host, machine)
     if (Object.keys(labels).length > 0) yield* patchNode(host, machine, { metadata: { labels } })
     for (const mapping of ports) perform(host, { type: 'mapPort', machine, ...mapping })
   }
@@ -80,16 +71,4 @@ function repeatedCommand(
   return isAtHome && /^(\.\/)?\w/.test(path)
     ? `${command} ${formatCommandLine(['--config', path])}`
     : `${formatCommandLine(['echo', JSON.stringify(document)])} | ${command} --config -`
-}
-
-/** Restores kubeadm's taint and label, which kind removes only from a cluster's single node. */
-function* reserveMaster(host: InstallerHost, name: string): Task<void> {
-  const key = 'node-role.kubernetes.io/control-plane'
-  const taints = (yield* getNode(host, name))?.spec?.taints ?? []
-  yield* patchNode(host, name, {
-    metadata: { labels: { 'node.kubernetes.io/exclude-from-external-load-balancers': '' } },
-    spec: {
-      taints: [...taints.filter((taint) => taint.key !== key), { key, effect: 'NoSchedule' }],
-    },
-  })
 }
