@@ -263,3 +263,17 @@ it("keeps a run's actions, and still has a result for a run without marks", asyn
     session.close()
   }
 })
+
+it("restores kind's name, port mapping, images and files, and the open browser", async () => {
+  const run = parse(fs.readFileSync(path.join(testdata, 'run-kind.json'), 'utf8'))
+  const restored = await restore(run, { ...run.spec, seed: 7 })
+  expect((await restored.state()).browser).toMatchObject({ keepsReloading: true })
+  for (const session of [restored, await start(run.spec, withoutHistory(run, targetOf(run)))]) {
+    const line = 'sleep 5; kind get nodes -A; curl -s localhost:8080; ls site; docker images'
+    expect(await problemsOf(session)).toEqual([])
+    expect(await new User(session).output(line)).toMatch(
+      /^demo-control-plane\s+mine\s+Dockerfile.*me\/site/s,
+    )
+    session.close()
+  }
+})
