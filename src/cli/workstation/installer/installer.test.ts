@@ -132,7 +132,7 @@ kubectl patch ingress web --subresource status -p 'status: {loadBalancer: {ingre
   it('creates the running cluster again, but needs another run after `delete`', () => {
     expect(type(twoNodes).exitCode).toBe(0)
     expect(run('kind get kubeconfig > k; kubectl --kubeconfig k get svc')).toContain('web')
-    expect(run('kind delete cluster; kind get clusters')).toContain('No kind clusters found.')
+    expect(run('kind delete cluster; kind get clusters')).toMatch(/as off.*No kind clusters found/s)
     expect(type(twoNodes).exitCode).toBe(1)
     expect(cluster.physicalState().clusterRequest?.spec).toMatchObject({
       installer: 'kind',

@@ -121,12 +121,13 @@ export function* createCluster(call: InstallerCall, { workers }: WantedCluster):
 }
 
 /** Powers the machines off. Their disks stay, so only an unused cluster can be created again. */
-export function deleteCluster(call: InstallerCall): void {
+export function* deleteCluster(call: InstallerCall): Task<void> {
   const { host } = call
   updateKubeconfig(call, 'remove')
   host.state.isDeleted = true
   for (const { name, isOff } of host.nodes())
     if (!isOff) perform(host, { type: 'powerOff', machine: name })
+  yield* call.process.reportError('Kubarium shows the machines as off, until you create a cluster.')
 }
 
 export function* addWorkers(call: InstallerCall, count: number): Task<void> {

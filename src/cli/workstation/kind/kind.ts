@@ -86,7 +86,7 @@ function* run(host: InstallerHost, process: Process): Task<unknown> {
 function* remove(call: InstallerCall, name: string): Task<void> {
   yield* log(call, `Deleting cluster "${name}" ...`)
   if (existingCluster(call.host, 'kind') !== name) return
-  deleteCluster(call)
+  yield* deleteCluster(call)
   const nodes = call.host.nodes().map((node) => `"${node.name}"`)
   yield* log(call, `Deleted nodes: [${nodes.join(' ')}]`)
 }

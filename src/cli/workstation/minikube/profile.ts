@@ -114,7 +114,7 @@ export function* stop(call: MinikubeCall): Task<void> {
 }
 
 export function* remove(call: MinikubeCall): Task<void> {
-  if (exists(call)) deleteCluster(call)
+  if (exists(call)) yield* deleteCluster(call)
   yield* call.process.print(`* Removed all traces of the "${call.profile}" cluster.\n`)
 }
 
