@@ -6,7 +6,7 @@ import { isPodTerminal } from '../machinery/pod-phase'
  * Undefined for any other pod.
  */
 export function provisionerOf(pod: Pod): string | undefined {
-  const [container] = pod.spec.containers
+  const container = pod.spec?.containers?.[0]
   if (!container?.image?.includes('-provisioner') || isPodTerminal(pod)) return undefined
   const { image, command = [], args = [] } = container
   if (image.includes('k8s-minikube/storage-provisioner')) return 'k8s.io/minikube-hostpath'

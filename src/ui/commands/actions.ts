@@ -19,7 +19,7 @@ import { viewsOf } from '../kinds/cluster/views'
 import { containerViews, runningContainers, unpulledContainers } from '../kinds/pod/container-view'
 import { isRunning } from '../kinds/pod/phase'
 import { needing, supported } from '../session/capabilities'
-import { kindTitle, pathOfSubject } from '../session/objects/object-path'
+import { kindTitle, pathOfSubject, subjectOfPath } from '../session/objects/object-path'
 import type { Session } from '../session/owners/session'
 import type { Subject } from '../session/subject'
 import { showDetails } from '../session/view/ui-state'
@@ -265,7 +265,7 @@ function entryPointActions(session: Session, path: string): readonly ObjectActio
   if (!entryPoint) return []
   const [to] = entryPoint.urls
   return [
-    browserAction(session, { kind: 'object', key: path }, to ? undefined : 'No address'),
+    browserAction(session, subjectOfPath(path), to ? undefined : 'No address'),
     {
       ...connectionTestAction(
         session,

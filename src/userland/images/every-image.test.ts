@@ -16,7 +16,7 @@ for (const module of lazyModules) if (!module.exports) await module.import()
  * inside the container.
  */
 const componentImage =
-  /^registry\.k8s\.io\/(kube-[a-z-]+|etcd|cloud-.+|autoscaling\/.+|ingress-nginx\/.+|metrics-server\/.+)$|\/coredns$|\/flannel$|\/metallb\/|^(docker\.io\/kubarium|kubarium\.local)\//
+  /^registry\.k8s\.io\/(kube-[a-z-]+|etcd|cloud-.+|autoscaling\/.+|ingress-nginx\/.+|metrics-server\/.+)$|\/coredns$|\/flannel$|\/(storage|local-path)-provisioner$|\/metallb\/|^(docker\.io\/kubarium|kubarium\.local)\//
 /** Matches the images of kubectl, which only a machine of a cluster provides. */
 const kubectlImage = /kubectl$|\/alpine\/k8s$/
 
