@@ -9,9 +9,12 @@ import { isSystemNamespace } from './system-namespaces'
 const INSTALLERS =
   /^(kubeadm|minikube|kube-apiserver|kube-controller-manager|clusterrole-aggregation|before-first-apply)/
 
+/** The add-ons that courses install by hand, into one of the system's namespaces. */
+const ADD_ONS = /^(ingress-nginx|metrics-server|metallb)$/
+
 /** Returns whether the cluster created an object for itself, such as `kube-root-ca.crt`. */
 export function isBuiltInObject(object: KubeObject): boolean {
-  const { name, namespace, managedFields = [] } = object.metadata
+  const { name, namespace, labels = {}, managedFields = [] } = object.metadata
   if (namespace || customKindFor(object)) {
     const ownName = { ConfigMap: 'kube-root-ca.crt', ServiceAccount: 'default' }[object.kind ?? '']
     return isSystemNamespace(namespace) || name === ownName
@@ -19,5 +22,7 @@ export function isBuiltInObject(object: KubeObject): boolean {
   if (object.kind === 'Namespace') return name === 'default' || isSystemNamespace(name)
   if (object.kind === 'PriorityClass') return name.startsWith('system-')
   if (name.endsWith('.gateway.networking.k8s.io')) return true
+  if (ADD_ONS.test(labels['app.kubernetes.io/name'] ?? labels['k8s-app'] ?? labels.app ?? ''))
+    return true
   return managedFields.every(({ manager = '' }) => INSTALLERS.test(manager))
 }
