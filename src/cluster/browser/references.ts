@@ -1,9 +1,12 @@
 // Finds the styles and pictures that a page needs, like a browser's preload scanner. The playground
 // parses the page properly, and shows only what was loaded here.
-import type { WebResource } from '../../lab/traffic/web-page'
+import { pageResourcesMax, type WebResource } from '../../lab/traffic/web-page'
 import { textOf } from '../../std/bytes'
 import type { ParsedUrl } from '../../userland/net/url'
 import { resolveWebUrl } from './web-url'
+
+/** More than a page may load, because several references can have one URL. */
+const referencesMax = 10 * pageResourcesMax
 
 // Each repetition stops where the next match could begin, so a scan takes linear time.
 const inertParts = /<!--[\s\S]*?(?:-->|$)|<script\b[\s\S]*?(?:<\/script|$)/gi
@@ -26,7 +29,8 @@ export function findReferences({ contentType, body }: WebResource, base: ParsedU
   for (const [, inUrl, imported = ''] of text.matchAll(cssUrls))
     references.add((inUrl ?? imported).trim().replace(/^["']|["']$/g, ''))
   return [...references]
-    .filter((reference) => reference !== '' && !reference.startsWith('#'))
+    .filter((reference) => !/^($|#|data:)/i.test(reference))
+    .slice(0, referencesMax)
     .flatMap((reference) => resolveWebUrl(ownBase ?? base, reference) ?? [])
 }
 

@@ -2,10 +2,14 @@
 import { encodeUrlPart } from '../../std/url-query'
 import { hostHeader, type ParsedUrl, parseUrl, resolveRedirect } from '../../userland/net/url'
 
+/** Twice what nginx accepts. It bounds the work for each reference of a page with a long base. */
+const urlLengthMax = 16_384
+
 export const originOf = (url: ParsedUrl): string => `${url.scheme}://${hostHeader(url)}`
 
 /** Returns a URL with its `text` in the normal form, without a login. Undefined unless it is HTTP. */
 export function parseWebUrl(text: string): ParsedUrl | undefined {
+  if (text.length > urlLengthMax) return undefined
   const parsed = /^[a-z]+:(?!\/\/|\d)/i.test(text) ? undefined : parseUrl(text.trim())
   if (!parsed || !/^https?$/.test(parsed.scheme) || !/^[\w.:-]+$/.test(parsed.host))
     return undefined

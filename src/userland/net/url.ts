@@ -48,6 +48,7 @@ export function resolveRedirect(from: ParsedUrl, location: string): string {
   if (/^[A-Za-z][\w+.-]*:/.test(location)) return location
   if (location.startsWith('//')) return `${from.scheme}:${location}`
   if (location.startsWith('/')) return origin + location
-  const directory = (from.path.split('?')[0] ?? '/').replace(/[^/]*$/, '')
+  const [path = '/'] = from.path.split('?')
+  const directory = path.slice(0, path.lastIndexOf('/') + 1)
   return `${origin}${directory}${location}`
 }
