@@ -2,7 +2,6 @@ import { type ReactNode, useContext } from 'react'
 import { openBrowser } from '../commands/browser/browser-commands'
 import { isSimulatedUrl } from '../commands/browser/simulated-url'
 import { SessionContext } from '../session/owners/contexts'
-import { lessonTabStore } from '../session/teaching/lesson-tab'
 
 interface Props {
   readonly url: string
@@ -15,7 +14,6 @@ interface Props {
 export function BrowserLink({ url, children, fallback = children }: Props) {
   const session = useContext(SessionContext)
   if (!session || !isSimulatedUrl(session, url)) return fallback
-  if (lessonTabStore(session.page).getState().examView === 'screen') return fallback
   return (
     <button
       type="button"

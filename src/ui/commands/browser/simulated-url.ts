@@ -3,6 +3,7 @@ import { isEmbedded } from '../../base/modes/embedded'
 import { viewsOf } from '../../kinds/cluster/views'
 import { supports } from '../../session/capabilities'
 import type { Session } from '../../session/owners/session'
+import { lessonTabStore } from '../../session/teaching/lesson-tab'
 
 /** Addresses, and the names that are reserved for examples or that only stand for an address. */
 const privateHost =
@@ -12,6 +13,8 @@ const privateHost =
 export function isSimulatedUrl(session: Session, url: string): boolean {
   const host = /^https?:\/\/([\w.-]+)(?::\d+)?(?:[/?#][^\s$<]*)?$/i.exec(url)?.[1]?.toLowerCase()
   if (!host || isEmbedded || !supports(session, 'traffic')) return false
+  // An exam has no browser, and its result can't be verified after an `openPage`.
+  if (lessonTabStore(session.page).getState().examView === 'screen') return false
   const entryPoints = [...viewsOf(session).entryPoints.get().values()]
   return (
     privateHost.test(host) ||

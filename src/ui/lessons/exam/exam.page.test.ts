@@ -2,6 +2,7 @@
 import { expect, it, vi } from 'vitest'
 import text from '../../../lessons/exam/testdata/sample.md?raw'
 import { renderPage } from '../../../testing/page/page'
+import { isSimulatedUrl } from '../../commands/browser/simulated-url'
 import { lessonStore } from '../../session/teaching/open-lesson'
 import { decodeLessonHash } from '../homework/lesson-link'
 import { openLesson } from '../opening'
@@ -18,6 +19,7 @@ it('keeps the keyboard in the terminal and the exam during a replay, and shows t
   void openLesson(page.owner, source)
   await click('Start exam')
   const shell = await page.shows(() => page.within('terminal-screen').select('textarea'))
+  expect(isSimulatedUrl(page.session, 'http://localhost:8080')).toBe(false)
   await click('Next task')
   await click('Flag task')
   expect(page.role('region', 'Task').textContent).toContain('Task 2 of 3 · 4 points')
@@ -41,6 +43,7 @@ it('keeps the keyboard in the terminal and the exam during a replay, and shows t
   await click('Finish…')
   await click('Finish exam')
   const review = await page.shows(() => page.role('region', 'Exam review'))
+  expect(isSimulatedUrl(page.session, 'http://localhost:8080')).toBe(true)
   expect(review.textContent).toContain('You are below the pass mark of 50%.')
   expect(review.textContent).toContain('This is attempt 1. Your best score is 0%.')
   for (const [allowsOneAttempt, count] of [
