@@ -55,7 +55,7 @@ describe('a replayed run', () => {
     await first.command([
       { type: 'typeLine', session: 'test', line },
       { type: 'pressBrowser', button: 'keepReloading' },
-      { type: 'advance', by: '3m' },
+      { type: 'advance', by: '180.5s' },
     ])
     const run = await first.run()
     const { browser } = await first.state()
