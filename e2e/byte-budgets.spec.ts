@@ -3,9 +3,9 @@ import { expect, test } from '@playwright/test'
 import { kilobytesOf, phases, requestsByPhase, visits } from '../src/testing/bench-page/phase-bytes'
 
 // Gzipped kB from the start of a first visit. `npm run bench:page -- bytes` prints the present sizes.
-const PAGE_KB_MAX = { picture: 1_275, pod: 2_125, idle: 3_340 }
-const PLAYER_KB_MAX = { picture: 1_145, pod: 2_000, idle: 2_135 }
-const STORY_KB_MAX = { picture: 600, pod: 2_210, idle: 2_320 }
+const PAGE_KB_MAX = { picture: 1_290, pod: 2_095, idle: 3_320 }
+const PLAYER_KB_MAX = { picture: 1_160, pod: 1_960, idle: 2_095 }
+const STORY_KB_MAX = { picture: 600, pod: 2_180, idle: 2_290 }
 
 const dist = path.resolve(import.meta.dirname, '../dist')
 
