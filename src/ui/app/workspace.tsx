@@ -247,9 +247,9 @@ function Drawers({ open, width }: DrawersProps) {
       hidden={!isTerminalShown && !isBrowserShown}
     >
       {!isBesideStage && (
-        <Suspense>
+        <Lazy what="The terminal's edge" fallback={null}>
           <HeightSeparator />
-        </Suspense>
+        </Lazy>
       )}
       {/* It comes first, because only Shift+Tab leaves a shell. */}
       <Lazy what="The browser" fallback={null}>

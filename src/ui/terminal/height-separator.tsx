@@ -1,4 +1,4 @@
-import './terminal.css'
+import './height-separator.css'
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
 import { usePage } from '../session/owners/contexts'
 import { browserSizeStore } from '../session/view/browser-state'
