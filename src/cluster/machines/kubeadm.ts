@@ -12,7 +12,6 @@ import { ApiClient } from '../../client/api-client'
 import { isAlreadyExists, isInvalid } from '../../client/result'
 import { installerOf } from '../../lab/spec/installers'
 import { type ClusterSpec, hasAutoscaler } from '../../lab/spec/spec'
-import { LazyModule } from '../../sim/lazy-module'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Future, type Task, wait } from '../../sim/task'
 import { millis, seconds } from '../../sim/time'
@@ -21,6 +20,7 @@ import { csiDriverAddOn } from '../add-ons/csi-driver'
 import { fitToNodes } from '../add-ons/fit-to-nodes'
 import { gatewayAddOn, gatewayDefinitions } from '../add-ons/gateway'
 import { ingressController, ingressNginxAddOn } from '../add-ons/ingress-nginx'
+import { localStorageAddOn } from '../add-ons/local-storage'
 import { metallbAddOn } from '../add-ons/metallb'
 import { metricsServerAddOn } from '../add-ons/metrics-server'
 import { autoscalerRoles, cloudManagerRoles, policyAgentRoles } from '../add-ons/roles'
@@ -37,8 +37,6 @@ import {
 } from '../control-plane/kubeadm-roles'
 import { proxyDaemonSet } from '../control-plane/proxy-add-on'
 import { administrator, superAdministrator } from '../outside'
-
-const localStorageModule = new LazyModule(() => import('../add-ons/local-storage'))
 
 const doneFile = 'kubeadm/done'
 const retryDelay = millis(500)
@@ -138,10 +136,7 @@ class Kubeadm {
 
   /** Waits for the network first, so that the driver's pods don't delay the cluster's readiness. */
   *#installStorage(spec: ClusterSpec): Task<void> {
-    if (spec.localStorage) {
-      const { localStorageAddOn } = yield* wait(this.#env.load(localStorageModule))
-      yield* this.#install(localStorageAddOn(spec))
-    }
+    yield* this.#install(localStorageAddOn(spec))
     if (!spec.storage) return
     yield* this.#awaitNetwork(spec)
     yield* wait(this.#env.clock.sleep(extrasDelay, 'kubeadm.extras'))
