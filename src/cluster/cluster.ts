@@ -537,10 +537,11 @@ export class Cluster {
       | LastKnownRequest
       | HelmRequest
       | HistoryRequest
-      | { kind: 'controller' }
+      | { kind: 'controller' | 'support' }
     >,
   ): Inspection | undefined {
     if (request.kind === 'scripts') return this.scripts.inspect()
+    if (request.kind === 'lines') return this.commandLog.outcomes.inspect(request.after)
     if (request.kind === 'carryOver') return this.laptop.carryOver()
     if (request.kind === 'files') return this.laptop.homeFiles()
     if (

@@ -23,10 +23,15 @@ const recordedLineMax = 300
 /** Root on a machine has all 41 of Linux's capabilities. */
 const allCapabilities = 2 ** 41 - 1
 
+export interface LineRecording extends CommandRecording {
+  /** Records that the line has reached something that isn't simulated. */
+  noteGap(message: string): void
+}
+
 /** Receives the commands that the user runs, for the checks of lessons. */
 export interface CommandRecorder {
-  recordProgram(args: readonly string[]): CommandRecording
-  recordLine(line: string): CommandRecording
+  recordProgram(args: readonly string[], line?: LineRecording): CommandRecording
+  recordLine(line: string): LineRecording
 }
 
 /** What a computer has only if it is meant for the user's everyday work. */
@@ -59,6 +64,8 @@ export class HostComputer implements Computer {
   readonly adviceForMissing: Computer['adviceForMissing']
   readonly #env: ProcessEnv
   readonly #commands: CommandRecorder
+  /** The line that each interactive shell is running, by its PID. */
+  readonly #lines = new Map<number, LineRecording>()
   readonly #programs: { readonly [name: string]: Program }
 
   constructor(env: ProcessEnv, options: HostOptions) {
@@ -129,16 +136,30 @@ export class HostComputer implements Computer {
     })
   }
 
-  recordProgram(args: readonly string[]): CommandRecording {
-    return this.#commands.recordProgram(args)
+  recordProgram(args: readonly string[], pid: number): CommandRecording {
+    return this.#commands.recordProgram(args, this.#lineOf(pid))
+  }
+
+  noteMissingProgram(name: string): void {
+    const message = this.adviceForMissing?.(name) ?? `This simulated computer has no ${name}.`
+    this.#lineOf(this.processes.current?.pid ?? 0)?.noteGap(message)
+  }
+
+  /** Returns the typed line of the nearest shell among a process and its ancestors. */
+  #lineOf(pid: number): LineRecording | undefined {
+    const parent = this.processes.find(pid)?.parent
+    return this.#lines.get(pid) ?? (parent ? this.#lineOf(parent) : undefined)
   }
 
   recordLine(line: string): CommandRecording {
     const recording = this.#commands.recordLine(line)
+    const pid = this.processes.current?.pid ?? 0
+    this.#lines.set(pid, recording)
     const action = this.#env.causes.currentAction
     return {
       write: (bytes) => recording.write(bytes),
-      finish(code) {
+      finish: (code) => {
+        this.#lines.delete(pid)
         action?.end()
         recording.finish(code)
       },

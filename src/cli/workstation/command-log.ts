@@ -1,7 +1,9 @@
+import { findGap } from '../../lab/inspections/gaps'
 import { splitWords } from '../../lab/lesson-checks/words'
 import { type Bytes, textOf } from '../../std/bytes'
 import type { CommandRecording } from '../../userland/shell/process'
-import type { CommandRecorder } from '../login/host-computer'
+import type { CommandRecorder, LineRecording } from '../login/host-computer'
+import { LineLog } from './line-log'
 
 /** The number of different programs, and of typed lines, that are kept. The oldest are dropped. */
 const commandsMax = 200
@@ -21,6 +23,7 @@ type Commands = Map<string, FinishedCommand>
 
 /** The finished commands of the user's computer and ssh sessions, for a lesson check's `ran()`. */
 export class CommandLog implements CommandRecorder {
+  readonly outcomes = new LineLog()
   #programs: Commands = new Map()
   #lines: Commands = new Map()
 
@@ -30,12 +33,25 @@ export class CommandLog implements CommandRecorder {
     this.#lines = new Map()
   }
 
-  recordProgram([path = '', ...args]: readonly string[]): CommandRecording {
-    return record(this.#programs, [path.slice(path.lastIndexOf('/') + 1), ...args])
+  recordProgram([path = '', ...args]: readonly string[], line?: LineRecording): CommandRecording {
+    const words = [path.slice(path.lastIndexOf('/') + 1), ...args]
+    // A log may quote a guess, which says nothing about the command that prints it.
+    const runsOther = args.includes('exec') || args.includes('run')
+    return record(this.#programs, words, ({ code, output }) => {
+      const gap = (code !== 0 || runsOther) && findGap(output, code)
+      if (gap) line?.noteGap(textOf(gap))
+    })
   }
 
-  recordLine(line: string): CommandRecording {
-    return record(this.#lines, splitWords(line.slice(0, lineLengthMax)))
+  recordLine(line: string): LineRecording {
+    const text = line.slice(0, lineLengthMax)
+    const outcome = this.outcomes.record(text)
+    const command = record(this.#lines, splitWords(text), ({ code }) => outcome.finish(code))
+    const write = (bytes: Bytes) => {
+      command.write(bytes)
+      outcome.write(bytes)
+    }
+    return { write, finish: command.finish, noteGap: outcome.noteGap }
   }
 
   /**
@@ -57,13 +73,18 @@ export class CommandLog implements CommandRecorder {
   }
 }
 
-function record(commands: Commands, words: readonly string[]): CommandRecording {
+function record(
+  commands: Commands,
+  words: readonly string[],
+  onFinish: (command: FinishedCommand) => void,
+): CommandRecording {
   let output: Bytes = ''
   return {
     write(bytes) {
       if (output.length < outputMax) output += bytes.slice(0, outputMax - output.length)
     },
     finish(code) {
+      onFinish({ words, code, output })
       const key = words.join(' ')
       commands.delete(key)
       commands.set(key, { words, code, output })

@@ -57,7 +57,7 @@ function* clone(process: Process): Task<void> {
     throw fatal(`destination path '${directory}' already exists and is not an empty directory.`)
   yield* reportUnsimulated(
     process,
-    args.filter((arg) => arg.startsWith('--recurs')),
+    args.filter((arg) => /^--(recurs|filter)/.test(arg)),
   )
   if (!flags.is('quiet')) yield* printError(process, `Cloning into '${directory}'...`)
   const url = cloneUrl({ name, ref })

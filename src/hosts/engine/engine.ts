@@ -22,6 +22,7 @@ import type {
   LinkMessage,
   Observation,
 } from '../../lab/inspections/inspection'
+import type { SupportRequest } from '../../lab/inspections/lines'
 import type { LabChannel } from '../../lab/lab'
 import type { Moment, RecordingPlan } from '../../lab/runs/moment'
 import type { RestoreReport } from '../../lab/runs/outcome'
@@ -139,17 +140,27 @@ export class Engine implements LabChannel {
       return this.driver.captions.inspect(request, this.cluster.sim.now)
     }
     if (request.kind === 'lastKnown') return this.driver.apiProbe.lastKnown(request)
+    if (request.kind === 'support') return this.#inspectSupport(request)
     if (isHelmRequest(request)) {
       await this.#queue.whenWritable
       return inspectWithHelm(this.cluster, request)
     }
     // Requests about shells, files and the store wait for the end of the boot: their code is loaded
     // lazily, and the result must reflect the writes that are queued until then.
-    const needsExtras = /^(files|charts|completion|apiRequests|raft|recording)$/.test(request.kind)
+    const needsExtras = /^(files|charts|completion|apiRequests|raft|recording|lines)$/.test(
+      request.kind,
+    )
     await (needsExtras ? this.#queue.whenWritable : undefined)
     if (!('shell' in request)) return this.cluster.inspect(request)
     const completion = this.driver.read(() => this.cluster.complete(request))
     return completion && new Promise((resolve) => completion.onDone(resolve))
+  }
+
+  async #inspectSupport({ kind, calls }: SupportRequest): Promise<Inspection | undefined> {
+    await this.#queue.whenWritable
+    const { foreseeGap } = await import('../../cli/workstation/foresee-gap')
+    const files = this.cluster.homeDirectory
+    return files && { kind, gaps: calls.map((call) => foreseeGap(files, call)) }
   }
 
   async #inspectComponent(request: ComponentRequest): Promise<Inspection | undefined> {

@@ -7,6 +7,7 @@ import type { StoryAnchor } from '../explanations/story'
 import type { UserObjectsInspection } from '../runs/user-objects'
 import type { ChartFilesRequest, ChartInspection, HelmRequest } from './charts'
 import type { HistoryInspection, HistoryRequest, IncidentsInspection } from './history'
+import type { LinesInspection, LinesRequest, SupportInspection, SupportRequest } from './lines'
 import type { ScriptsInspection } from './scripts'
 import type { ApiRequestsInspection, RaftInspection } from './store-inspection'
 
@@ -15,6 +16,8 @@ import type { ApiRequestsInspection, RaftInspection } from './store-inspection'
  * microseconds.
  */
 export type InspectRequest =
+  | LinesRequest
+  | SupportRequest
   | { readonly kind: 'machine'; readonly machine: string }
   | { readonly kind: 'pod'; readonly namespace: string; readonly name: string }
   /** Requests the controller's decisions about a HorizontalPodAutoscaler. */
@@ -324,6 +327,8 @@ export interface AutoscalerInspection extends AutoscalerReport {
 }
 
 export type Inspection =
+  | LinesInspection
+  | SupportInspection
   | ApiRequestsInspection
   | AutoscalerInspection
   | CompletionInspection

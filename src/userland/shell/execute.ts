@@ -24,9 +24,12 @@ export type ExecutableResult =
       readonly ok: false
       readonly code: 126 | 127
       readonly why: 'not found' | 'Permission denied' | 'Is a directory' | 'Exec format error'
+      /** The name of the program or interpreter, if a real computer may have it installed. */
+      readonly missing?: string | undefined
     }
 
 export const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
+const systemProgram = /^(?:\/usr(?:\/local)?)?\/s?bin\/([^/]+)$/
 const interpretersMax = 4
 /** The prefix that marks a binary as the GNU variant of a program, as in `gnu/ls`. */
 const gnuPrefix = 'gnu/'
@@ -47,6 +50,7 @@ export function findExecutable(
   args: readonly string[],
 ): ExecutableResult {
   const found = findInstalled(computer, files, variables, args)
+  if (!found.ok && found.missing) computer.noteMissingProgram?.(found.missing)
   return found.ok || found.code !== 127 ? found : (standIn(computer, files, args) ?? found)
 }
 
@@ -69,16 +73,12 @@ export function findInstalled(
 ): ExecutableResult {
   const [name = ''] = args
   if (name.includes('/')) return executableAt(computer, files, name, args, 0)
-  let failure: ExecutableResult = { ok: false, code: 127, why: 'not found' }
   const directories = (variables.get('PATH') ?? defaultPath).split(':')
   for (const directory of name === '' ? [] : directories) {
     const found = executableAt(computer, files, `${directory || '.'}/${name}`, args, 0)
-    if (found.ok || found.code === 126) {
-      if (found.ok || found.why !== 'Is a directory') return found
-      failure = { ok: false, code: 127, why: 'not found' }
-    }
+    if (found.ok || (found.code === 126 && found.why !== 'Is a directory')) return found
   }
-  return failure
+  return { ok: false, code: 127, why: 'not found', missing: name }
 }
 
 function executableAt(
@@ -94,7 +94,7 @@ function executableAt(
     const isDenied = !found.ok && found.error === 'EACCES'
     return isDenied
       ? { ok: false, code: 126, why: 'Permission denied' }
-      : { ok: false, code: 127, why: 'not found' }
+      : { ok: false, code: 127, why: 'not found', missing: systemProgram.exec(path)?.[1] }
   }
   if (node.type === 'folder') return { ok: false, code: 126, why: 'Is a directory' }
   if (node.type !== 'file' || !files.canAccess(path, executeAccess)) {
@@ -114,7 +114,7 @@ function executableNamed(
   const program =
     computer.program(isGnu ? name.slice(gnuPrefix.length) : name) ??
     computer.fallback?.unknownProgram
-  if (!program) return { ok: false, code: 126, why: 'Exec format error' }
+  if (!program) return { ok: false, code: 126, why: 'Exec format error', missing: args[0] }
   return { ok: true, value: { program, args, style: isGnu ? 'gnu' : 'busybox' } }
 }
 

@@ -72,7 +72,9 @@ export interface Computer {
   /** Called in the shell's task when the user has entered a command line, before it runs. */
   onCommandLine?(line: string): void
   /** Starts recording a program that is about to run. Undefined where nothing is recorded. */
-  recordProgram?(args: readonly string[]): CommandRecording
+  recordProgram?(args: readonly string[], pid: number): CommandRecording
+  /** Records that the current process has called a program that a real computer may have. */
+  noteMissingProgram?(name: string): void
   /** Like `recordProgram`, for a whole line that the user has typed. */
   recordLine?(line: string): CommandRecording
   /**

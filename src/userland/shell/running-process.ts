@@ -218,7 +218,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
   /** Passes the program's output and exit code to the computer, if it records commands. */
   #record(): void {
     const image = this.#image
-    const recording = this.computer.recordProgram?.(image.args)
+    const recording = this.computer.recordProgram?.(image.args, this.pid)
     if (!recording) return
     const { output, errors } = image
     this.#image = {

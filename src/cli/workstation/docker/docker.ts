@@ -1,6 +1,8 @@
 // A stand-in for Docker's commands that build and publish images. It runs no containers.
+
 import type { Task } from '../../../sim/task'
 import { defineFlags } from '../../../std/pflag/flags'
+import { adviceForSubcommand } from '../missing-subcommands'
 import { build } from './build'
 import { type DockerCall, daemonOf, imageTool, operandsOf, printStatus } from './call'
 import { list, pull, push, remove, tag } from './images'
@@ -65,12 +67,7 @@ export const docker = imageTool('docker', {
   },
   unsimulatedFlags:
     'cache-from digests filter format label network no-trunc platform progress provenance pull',
-  adviceFor(word) {
-    if (word === 'compose') return 'Write a Deployment and a Service for each of its services.'
-    return /^(container|create|exec|kill|logs|ps|rm|run|start|stop)$/.test(word)
-      ? 'Start a container with "kubectl run", and manage it with kubectl.'
-      : undefined
-  },
+  adviceFor: (word) => adviceForSubcommand('docker', word),
 })
 
 function* buildAndPush(call: DockerCall): Task<void> {

@@ -11,6 +11,7 @@ import { exitCodeOf } from '../../cobra/failure'
 import { minikubeDockerEnv, minikubeImage } from '../docker/node-images'
 import { existingCluster } from '../installer/lifecycle'
 import { kubectlAlias } from '../kubectl-alias'
+import { adviceForSubcommand } from '../missing-subcommands'
 import { addons } from './addons'
 import { isMinikube, type MinikubeCall, type MinikubeHost } from './host'
 import { ip, node, ssh, status } from './nodes'
@@ -90,6 +91,7 @@ const needProfile = [...needRunningCluster, 'node', 'status', 'stop', 'update-co
 const unsimulatedFlags = [
   'alsologtostderr',
   'bind-address',
+  'cleanup',
   'format',
   'interval',
   'output',
@@ -97,23 +99,12 @@ const unsimulatedFlags = [
   'wait',
 ]
 
-/** What to use instead of minikube's other subcommands. */
-const alternatives: readonly (readonly [names: string, sentence: string])[] = [
-  ['dashboard', "The page's stage and tables show the same objects."],
-  ['stop pause unpause', 'Pause the clock, or power machines off on the stage.'],
-  ['delete profile config', 'Choose "New cluster" in the page to create another cluster.'],
-  ['cache podman-env', 'Use "minikube image load".'],
-  ['mount cp', 'Copy files to a node with "scp FILE NODE:PATH".'],
-  ['logs', 'Run "minikube ssh", and then "journalctl -u kubelet".'],
-  ['update-context', "The cluster's address never changes."],
-]
-
 const minikube: Cli<Command<MinikubeCall>> = {
   root: commandTree('minikube', commands),
   globalFlags: defineFlags({ bool: 'alsologtostderr' }),
   describeUnknownCommand(word) {
-    const [, sentence = 'Run "minikube help" for the commands that work.'] =
-      alternatives.find(([names]) => names.split(' ').includes(word)) ?? []
+    const sentence =
+      adviceForSubcommand('minikube', word) ?? 'Run "minikube help" for the commands that work.'
     return `Kubarium doesn't simulate "minikube ${word}". ${sentence}`
   },
   describeFlagError: ({ message, unknownFlag }) =>
@@ -148,6 +139,7 @@ function* run(host: MinikubeHost, process: Process): Task<unknown> {
   if (command.run === ip || command.run === service)
     yield* wait(process.computer.sleep(startupTime))
   const ignored = flags.names.filter((name) => unsimulatedFlags.includes(name))
+  if (flags.has('worker') && !flags.is('worker')) ignored.push('worker=false')
   yield* reportUnsimulated(
     process,
     ignored.map((name) => `--${name}`),

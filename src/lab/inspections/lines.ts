@@ -1,0 +1,38 @@
+// What a workshop asks the user's computer: how typed lines ended, and which commands it lacks.
+
+/** A line that a shell ran on the user's computer or on a machine. Shells in pods report none. */
+export interface LineOutcome {
+  /** Counts the run's lines from 1. */
+  readonly id: number
+  readonly line: string
+  /** Undefined while it runs. */
+  readonly code?: number
+  /** The end of its output. */
+  readonly output: string
+  /** The message of the first thing that it reached and that isn't simulated, even if it hid that. */
+  readonly gap?: string
+}
+
+export interface LinesRequest {
+  readonly kind: 'lines'
+  /** Selects the lines with a greater id. */
+  readonly after: number
+}
+
+export interface LinesInspection {
+  readonly kind: 'lines'
+  readonly lastId: number
+  readonly lines: readonly LineOutcome[]
+}
+
+export interface SupportRequest {
+  readonly kind: 'support'
+  /** The first words of each call of a program. */
+  readonly calls: readonly (readonly string[])[]
+}
+
+export interface SupportInspection {
+  readonly kind: 'support'
+  /** For each call, why it won't work and what to use instead. Empty if no reason is known. */
+  readonly gaps: readonly string[]
+}
