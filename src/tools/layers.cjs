@@ -11,9 +11,10 @@ const path = require('node:path')
 const table = {
   ui: [
     'engine/(client|(attached|waiting)-client|delayed-transport|lab-calls|protocol|request-handler)',
-    'engine/(apply-copy|carry-over|download/(clone|github|route)|trial-worker)',
+    'engine/(apply-copy|download/(clone|github|own-files|route)|trial-worker)',
     'what-if/(fixes|pool|report|run-report|shortcut|text|trial)',
     'class',
+    'workshops',
     'lessons',
     'site',
     'shell/language/(source|history-expansion)',
@@ -28,6 +29,7 @@ const table = {
   'hosts/server': [
     'engine',
     'class',
+    'workshops',
     'lessons',
     'what-if',
     'transfer/app',
@@ -42,10 +44,12 @@ const table = {
     'sim',
   ],
   'hosts/engine': [
+    'workshops/format/(links|workshop)',
     'what-if',
     'site',
     'cluster',
     'helm/editor/inspect',
+    'workstation/foresee-gap',
     'transfer',
     'explain',
     'lab',
@@ -55,6 +59,16 @@ const table = {
   ],
 
   class: ['lab/commands/checks'],
+
+  workshops: [
+    'lessons/(format/markdown|play/send)',
+    'shell/language/source',
+    'transfer/app',
+    'lab',
+    'client',
+    'api',
+    'sim/time',
+  ],
 
   lessons: [
     'site/site-files',
@@ -116,7 +130,7 @@ const table = {
     'net',
     'files',
     'lab/(commands/(docker|parse-command)|host/clone)',
-    'lab/(inspections/(charts|inspection)|commands/commands|lesson-checks/words|spec)',
+    'lab/(inspections/(charts|gaps|inspection|lines)|commands/commands|lesson-checks/words|spec)',
     'client',
     'api',
     'sim',

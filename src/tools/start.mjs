@@ -1,5 +1,5 @@
 // Rebuilds whatever is out of date, then runs the `kubarium` command.
-// Usage: start.mjs [class | serve | attach | replay | export | lesson | what-if] [--port N …]
+// Usage: start.mjs [class | serve | attach | replay | export | lesson | what-if | workshop] [--port N …]
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { ensureAllBuilt, ensureBuilt, ensureStories } from './build.mjs'
@@ -9,7 +9,7 @@ import { exitWithNpm } from './setup.mjs'
 
 const args = process.argv.slice(2)
 const needsPage =
-  !['serve', 'replay', 'lesson', 'what-if'].includes(args[0]) &&
+  !['serve', 'replay', 'lesson', 'what-if', 'workshop'].includes(args[0]) &&
   !args.some((arg) => ['--help', '-h', '--version'].includes(arg))
 await ensureDependencies()
 if (needsPage && args[0] === 'export') await ensureAllBuilt()

@@ -9,6 +9,7 @@ const isClone = [
   'export',
   'lesson',
   'what-if',
+  'workshop',
   'class',
 ].includes(process.env.npm_lifecycle_event ?? '')
 export const startCommand = isClone ? 'npm start --' : 'kubarium'

@@ -39,6 +39,8 @@ const usage = `usage: ${startCommand} [--port 4173] [--open] [--mirror PREFIX=UR
          standard input; also takes Helm's --set and --values (-f), and the cluster flags of
          serve; exits with 1 if an experiment is worse than --max-outage, which accepts an
          operator's inactive objects with --ignore-kind KIND
+       ${command('workshop')} check PATH… [--json] [--allow-downloads] [--mirror PREFIX=URL]…
+         play a course in Markdown or Killercoda scenarios, and list what a student will meet
        ${command('replay')} FILE
          replay a saved run, and check that its trace is the same
        ${command('lesson')} test FILE… [--seeds 3] [--seed 1] [--pause 3m] [--quick] [--learner] [--verbose]
@@ -82,6 +84,9 @@ async function main(args: readonly string[]): Promise<void> {
     const { startThreads } = await import('./what-if/threads')
     const script = pathToFileURL(path.join(root, 'bin/trial-thread.mjs'))
     process.exitCode = await whatIfCommand(args.slice(1), cwd, () => startThreads(script))
+  } else if (args[0] === 'workshop') {
+    const { workshopCommand } = await import('./workshop/command')
+    process.exitCode = await workshopCommand(args.slice(1), cwd)
   } else if (args[0] === 'export') {
     const { exportCommand } = await import('./export-site')
     await exportCommand(args.slice(1), builtPageDirectory(), cwd)
@@ -102,7 +107,7 @@ function exitWithNpx(): void {
 }
 
 // A signal is how a server ends. An interrupted test must not exit with 0.
-if (!['lesson', 'what-if'].includes(process.argv[2] ?? '')) {
+if (!['lesson', 'what-if', 'workshop'].includes(process.argv[2] ?? '')) {
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => process.exit(0))
 }
 if (process.env.npm_lifecycle_event === 'npx') exitWithNpx()

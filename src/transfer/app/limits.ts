@@ -20,8 +20,8 @@ export const fileBytesMax = 5 * MiB
 /** Helm's `MaxDecompressedChartSize`. It applies to the files that are read. */
 export const readBytesMax = 100 * MiB
 /** The limits on the chosen app, because the run and its links store each of its files. */
-const storedFilesMax = 2_000
-const storedBytesMax = 16 * MiB
+export const storedFilesMax = 2_000
+export const storedBytesMax = 16 * MiB
 
 function check(isWithin: boolean, problem: string): void {
   if (!isWithin) throw new OpenError(`${problem}. Open only the folder with the manifests.`)

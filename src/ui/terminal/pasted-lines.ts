@@ -1,4 +1,5 @@
 import { isComplete } from '../../userland/shell/language/source'
+import { continuationPrompt, prompt, withoutTypography } from '../../workshops/format/prompts'
 
 /**
  * A longer command takes the rest of the paste, because parsing it again after each line would block
@@ -6,22 +7,11 @@ import { isComplete } from '../../userland/shell/language/source'
  */
 const PARSED_LENGTH_MAX = 20_000
 
-/** `$`, `me@host:~$`, `[me@host ~]#`, `host:~$`, `host $`, `host ~ ➜`, `~/dir $`, `/ #` or `bash-5.2#`. */
-const prompt =
-  /^\s*(?:[$❯➜]|\[?[\w.-]+@[\w.-]+[^$#]*[$#]|[\w.-]+:[~/](?!\/)[\w./-]*[$#]|(?!echo|grep|printf)[a-z~/][\w./-]* (?:[~/]\S* )?[$➜](?= +[a-z./])|[~/] #|(?:ba)?sh-[\d.]+[$#])\s+/
 const clusterCommand = /^\s*(?:sudo )?(?:kubectl|k|helm|minikube|kind|docker) /
 /** A table's header, `pod/web created`, or an ellipsis. */
 const outputStart =
   /^\s*(?:[A-Z]{3}[A-Z -]* {2}[A-Z]|[a-z][\w.]*(?:\/\S+| "\S+") (?:created|configured|unchanged|deleted|exposed|scaled|labeled|patched)\b|\.{3}$)/
 const tableRow = /^[^#]*[^\s#] {2,}[^\s#\\]/
-const continuationPrompt = /^>( |$)/
-const typographyFixes: readonly (readonly [RegExp, string])[] = [
-  [/[\u201c\u201d\u201e]/g, '"'],
-  [/[\u2018\u2019\u201a]/g, "'"],
-  [/[\u00a0\u202f\u2007]/g, ' '],
-  [/(^|\s)[\u2013\u2014](?=\w)/g, '$1--'],
-  [/[\u200b\ufeff]/g, ''],
-]
 
 /**
  * Splits text pasted from a web page or a slide into command lines. Removes prompts, and replaces
@@ -29,10 +19,7 @@ const typographyFixes: readonly (readonly [RegExp, string])[] = [
  * should insert it but not run it.
  */
 export function pastedLines(text: string): readonly string[] {
-  const plain = typographyFixes.reduce(
-    (line, [pattern, replacement]) => line.replace(pattern, replacement),
-    text,
-  )
+  const plain = withoutTypography(text)
   const lines = plain.replace(/\r\n?/g, '\n').split('\n')
   // `<<-` strips leading tabs, but wouldn't strip the spaces that replace them.
   const indent = /<<-/.test(plain) ? /^\t+/ : /^/

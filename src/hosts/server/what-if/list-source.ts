@@ -6,7 +6,12 @@ import { archiveEnding, archiveName, scanArchive } from '../../../transfer/app/a
 import { pathsToClassify } from '../../../transfer/app/candidates'
 import { classifyFile, type FileClass } from '../../../transfer/app/classify'
 import type { Listing } from '../../../transfer/app/left-out'
-import { checkArchiveSize, checkEntries, checkStoredSizes } from '../../../transfer/app/limits'
+import {
+  checkArchiveSize,
+  checkEntries,
+  checkStoredSizes,
+  OpenError,
+} from '../../../transfer/app/limits'
 import {
   commonDirectory,
   isClutter,
@@ -41,7 +46,7 @@ function listBytes(name: string, bytes: Uint8Array): Source {
   return { root: 'app', sizes, classes, read: () => new Map([[file, bytes]]) }
 }
 
-function listArchive(prefix: string, archive: Uint8Array): Source {
+export function listArchive(prefix: string, archive: Uint8Array): Source {
   const scan = (wanted: readonly string[]) => {
     const steps = scanArchive(archive, new Set(wanted.map((file) => file.slice(prefix.length))))
     let step = steps.next()
@@ -103,4 +108,12 @@ function listFolder(folder: string): Source {
     }
   }
   return { root, sizes, classes, read, diskPath }
+}
+
+/** Turns a failure to read an argument into an `OpenError` that names it. Returns a bug unchanged. */
+export function readError(arg: string, error: unknown): unknown {
+  const { code, message } = error as NodeJS.ErrnoException
+  if (!code && !(error instanceof OpenError)) return error
+  const reason = code === 'ENOENT' ? "It doesn't exist." : message
+  return new OpenError(`Can't read ${arg === '-' ? 'standard input' : arg}. ${reason}`)
 }

@@ -15,7 +15,7 @@ import {
 import { checkStoredSizes, OpenError } from '../../../transfer/app/limits'
 import { commonDirectory } from '../../../transfer/app/paths'
 import type { AppFiles } from '../../../what-if/trial'
-import { listSource } from './list-source'
+import { listSource, readError } from './list-source'
 
 /** The directory for the files of `--values`. No app's directory has a name with `@`. */
 const valuesDirectory = '@values'
@@ -71,10 +71,7 @@ function reading<T>(arg: string, read: () => T): T {
   try {
     return read()
   } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException
-    if (!code && !(error instanceof OpenError)) throw error
-    const reason = code === 'ENOENT' ? "It doesn't exist." : message
-    throw new OpenError(`Can't read ${arg === '-' ? 'standard input' : arg}. ${reason}`)
+    throw readError(arg, error)
   }
 }
 

@@ -1,0 +1,95 @@
+// `kubarium workshop check`: plays a teacher's own course, and prints what a student will meet.
+import path from 'node:path'
+import { PlayError } from '../../../lessons/play/send'
+import { OpenError } from '../../../transfer/app/limits'
+import { checkWorkshop } from '../../../workshops/check/check-workshop'
+import { formatReport, hasFailure, type WorkshopReport } from '../../../workshops/check/report'
+import { readCourse } from '../../../workshops/format/course'
+import { isMarkdown } from '../../../workshops/format/files'
+import { readWorkshop } from '../../../workshops/format/read-workshop'
+import { findScenarios } from '../../../workshops/format/scenario'
+import type { Workshop, WorkshopPage } from '../../../workshops/format/workshop'
+import type { Downloader } from '../../engine/download/downloader'
+import { downloadOwnFile } from '../../engine/download/own-files'
+import { Engine } from '../../engine/engine'
+import { parseArguments, UsageError } from '../command-line'
+import { downloadFlags, parseDownloadPolicy } from '../download/flags'
+import { nodeDownloader } from '../download/node-downloader'
+import { printable, showProgress } from '../lesson-files'
+import { readError } from '../what-if/list-source'
+import { readPath } from './read-path'
+
+/** Returns the exit code. With `--json`, several workshops print an array. */
+export async function workshopCommand(args: readonly string[], cwd: string): Promise<number> {
+  const { values, positionals } = parseArguments(args, {
+    ...downloadFlags,
+    json: { type: 'boolean' },
+  })
+  const [verb, ...paths] = positionals
+  if (verb !== 'check' || paths.length === 0)
+    throw new UsageError('workshop takes "check", and then folders, archives or Markdown files')
+  const download = nodeDownloader(parseDownloadPolicy(values))
+  const reports: (WorkshopReport & { path: string })[] = []
+  let unreadCount = 0
+  const reportUnread = (arg: string, error: unknown): [] => {
+    const failure = readError(arg, error)
+    if (!(failure instanceof OpenError || failure instanceof PlayError)) throw failure
+    console.error(printable(failure.message))
+    unreadCount += 1
+    return []
+  }
+  for (const arg of paths) {
+    for (const read of await findWorkshops(path.resolve(cwd, arg)).catch((error) =>
+      reportUnread(arg, error),
+    )) {
+      try {
+        const workshop = read()
+        const report = await check(workshop, download)
+        reports.push({ path: path.join(arg, workshop.scenario ?? ''), ...report })
+        if (!values.json)
+          console.log(`${formatReport(report).split('\n').map(printable).join('\n')}\n`)
+      } catch (error) {
+        reportUnread(arg, error)
+      }
+    }
+  }
+  if (values.json && reports.length > 0)
+    console.log(JSON.stringify(reports.length + unreadCount === 1 ? reports[0] : reports, null, 2))
+  return unreadCount > 0 ? 2 : Number(reports.some(hasFailure))
+}
+
+/** Returns a function that reads each workshop, so that a broken scenario doesn't stop the others. */
+async function findWorkshops(given: string): Promise<readonly (() => Workshop)[]> {
+  const source = await readPath(given)
+  if (isMarkdown(given)) {
+    // One page is played alone, but with the files of its folder, if that can be read.
+    const folder = await Promise.resolve(path.dirname(given))
+      .then(readPath)
+      .catch(() => source)
+    return [() => readCourse(folder, [path.basename(given)])]
+  }
+  const scenarios = findScenarios(source)
+  return (scenarios.length > 0 ? scenarios : [undefined]).map(
+    (one) => () => readWorkshop(source, one),
+  )
+}
+
+function check(workshop: Workshop, download: Downloader): Promise<WorkshopReport> {
+  const onFailure = (message: string) =>
+    console.error(printable(`The simulation stopped: ${message}`))
+  let loggedPage: WorkshopPage | undefined
+  return checkWorkshop(workshop, {
+    startCluster(spec, download) {
+      const engine = new Engine({ spec, speed: 0, download, catchesProgramErrors: true, onFailure })
+      return { lab: engine, transport: engine.transport, close: () => engine.close() }
+    },
+    download: async (url, signal) =>
+      (await downloadOwnFile(workshop, url)) ?? download(url, signal),
+    onProgress(_share, page, command = '') {
+      const place = `[${workshop.pages.indexOf(page) + 1}/${workshop.pages.length}] ${page.path}`
+      if (!process.stderr.isTTY && page !== loggedPage) console.error(printable(place))
+      loggedPage = page
+      showProgress(`${place} ${command}`)
+    },
+  }).finally(() => showProgress(''))
+}

@@ -1,0 +1,167 @@
+import type { Pod } from '../../api/generated/core-v1'
+import type { DownloadResult } from '../../lab/host/download'
+import type { LabChannel } from '../../lab/lab'
+import type { ClusterSpec } from '../../lab/spec/spec'
+import { type Micros, minutes, seconds } from '../../sim/time'
+import { isComplete } from '../../userland/shell/language/source'
+import { firstWord } from '../format/commands'
+import { clusterTools } from '../format/first-words'
+import { keepsRunning } from '../format/needs'
+import type { Command } from '../format/workshop'
+import { carryOver } from '../play/carry-over'
+import { excerptOf } from '../play/lines'
+import type { Judgment } from './report'
+import { type CheckedCluster, Terminal, type TypedOutcome } from './terminal'
+
+type Download = (url: string, signal: AbortSignal) => Promise<DownloadResult>
+
+export interface CheckHost {
+  startCluster(spec: ClusterSpec, download: Download): CheckedCluster
+  readonly download: Download
+}
+
+const editorCommand = /^(sudo )?(vim?|nano|code|(kubectl|k) (\S+ ){0,2}edit) /
+/** Commands that end by themselves, at the latest with a Deployment's progress deadline. */
+const waitingCommand = /rollout status|\bwait\b|--timeout|^sleep \d+m?$/
+const limitFor = (command: string): Micros => minutes(waitingCommand.test(command) ? 11 : 2)
+/** How long a watch or a tunnel gets to fail. */
+const startLimit = seconds(3)
+
+/** Types a workshop's commands as a student would, with further terminals for those that keep running. */
+export class Student {
+  readonly standIns = new Set<string>()
+  readonly #host: CheckHost
+  #cluster: CheckedCluster
+  /** Undefined until the next command needs it. */
+  #terminal: Terminal | undefined
+  #busyTerminals: Terminal[] = []
+  /** The latest download that failed, until a judgment has reported it. */
+  #failedDownload: string | undefined
+  /** Whether the cluster didn't settle last time, as with a pod that keeps crashing. */
+  #isRestless = false
+
+  constructor(host: CheckHost, spec: ClusterSpec) {
+    this.#host = host
+    this.#cluster = this.#start(spec)
+  }
+
+  get lab(): LabChannel {
+    return this.#cluster.lab
+  }
+
+  close(): void {
+    this.#cluster.close()
+  }
+
+  /** Waits until the cluster is idle, and notes its stand-ins. */
+  async settle(): Promise<void> {
+    const [result] = await this.lab.command([
+      { type: 'settle', within: this.#isRestless ? '20s' : '90s' },
+    ])
+    this.#isRestless = !result?.ok
+    for (const { metadata, spec } of (await this.lab.objects(['Pod'])) as readonly Pod[]) {
+      const found = await this.lab.inspect({
+        kind: 'pod',
+        namespace: metadata.namespace ?? '',
+        name: metadata.name,
+      })
+      for (const { name, image = '' } of [...(spec.initContainers ?? []), ...spec.containers]) {
+        const container = found?.kind === 'pod' && found.containers.find((one) => one.name === name)
+        if (container && container.source === 'guessed') this.standIns.add(image)
+      }
+    }
+  }
+
+  async run({ text, placeholders, interrupts }: Command): Promise<Judgment> {
+    if (interrupts) await this.stopCommands()
+    if (placeholders.length > 0)
+      return { verdict: 'needs-input', detail: `The student fills in ${placeholders.join(', ')}.` }
+    if (editorCommand.test(text)) return this.judge({ output: '', opensEditor: true })
+    if (!isComplete(`${text}\n`))
+      return {
+        verdict: 'failed',
+        detail: "It isn't complete. Close its quote, loop or here-document.",
+      }
+    const program = firstWord(text)
+    if (/^(exit|logout)$/.test(program)) return this.leaveShell().then(() => ({ verdict: 'ok' }))
+    // Many texts leave it to the student to exit a pod's shell.
+    const mayBeMissing = this.#terminal?.isRemote && clusterTools.has(program)
+    if (mayBeMissing && (await this.type(`command -v ${program}`)).code !== 0)
+      await this.leaveShell()
+    await this.settle()
+    const { time } = await this.lab.state()
+    let outcome = await this.type(text)
+    if (
+      outcome.code &&
+      /address already in use/.test(outcome.output) &&
+      this.#busyTerminals.length > 0
+    ) {
+      await this.stopCommands()
+      outcome = await this.type(text)
+    }
+    const { clusterRequest: request } = await this.lab.state()
+    if (!request || request.at < time) return this.judge(outcome)
+    await this.#replaceCluster(request.spec)
+    return this.judge(await this.type(request.line))
+  }
+
+  /** Types a line. If it keeps running, it keeps a terminal until `stopCommands`. */
+  async type(line: string): Promise<TypedOutcome> {
+    if (!this.#terminal || this.#terminal.hasEnded) this.#terminal = new Terminal(this.#cluster)
+    const main = this.#terminal
+    const isEndless = keepsRunning(line)
+    const isBeside = isEndless && !main.isRemote
+    // The first terminal keeps its aliases and variables for the commands that follow.
+    if (isBeside)
+      await main.type(
+        `export PWD ${line.match(/(?<=\$\{?)[A-Za-z_]\w*/g)?.join(' ') ?? ''}`.trim(),
+        startLimit,
+      )
+    const wasRemote = main.isRemote
+    const terminal = isBeside ? new Terminal(this.#cluster) : main
+    const outcome = await terminal.type(line, isEndless ? startLimit : limitFor(line))
+    const isFree = outcome.code !== undefined || (wasRemote && !isEndless && (await main.press()))
+    if (isBeside || !isFree) this.#busyTerminals.push(terminal)
+    if (!isBeside && !isFree) this.#terminal = undefined
+    return outcome
+  }
+
+  judge({ code, output, gap, opensEditor }: TypedOutcome): Judgment {
+    const download = this.#failedDownload
+    this.#failedDownload = undefined
+    if (opensEditor) return { verdict: 'needs-input', detail: 'It opens an editor.' }
+    if (gap) return { verdict: 'not-simulated', detail: gap }
+    if (download) return { verdict: 'needs-download', detail: download }
+    if (code === undefined) return { verdict: 'ok', detail: 'It keeps running.' }
+    return code === 0
+      ? { verdict: 'ok' }
+      : { verdict: 'failed', detail: excerptOf(output) || `It exited with ${code}.` }
+  }
+
+  async stopCommands(): Promise<void> {
+    for (const terminal of this.#busyTerminals.splice(0)) terminal.close()
+    await this.lab.command([{ type: 'advance', by: '100ms' }])
+  }
+
+  /** Exits the shell of a pod or a node, if the terminal is in one. */
+  async leaveShell(): Promise<void> {
+    if (this.#terminal?.isRemote) await this.#terminal.press('\x04')
+  }
+
+  async #replaceCluster(spec: ClusterSpec): Promise<void> {
+    const old = this.#cluster
+    this.#cluster = this.#start(spec)
+    this.#terminal = undefined
+    this.#busyTerminals = []
+    await carryOver(old.lab, this.lab).finally(() => old.close())
+  }
+
+  #start(spec: ClusterSpec): CheckedCluster {
+    return this.#host.startCluster(spec, async (url, signal) => {
+      const result = await this.#host.download(url, signal)
+      if ('reason' in result && result.reason !== 'unresolved')
+        this.#failedDownload = `${url}: ${result.message}`
+      return result
+    })
+  }
+}

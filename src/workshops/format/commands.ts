@@ -1,0 +1,108 @@
+// Finds the commands in a code block, between its prompts, comments and sample output.
+import { isComplete } from '../../userland/shell/language/source'
+import { clusterTools, programs, shellWords } from './first-words'
+import { findPlaceholders, maskPlaceholders } from './placeholders'
+import { continuationPrompt, prompt, withoutTypography } from './prompts'
+import type { Block } from './workshop'
+
+/** A longer command isn't recognized, because each of its lines parses it again. */
+const commandLinesMax = 1_000
+/** Prompts that are also a comment or a redirection, so they count only before a known program. */
+const weakPrompt = /^\s*(?:(?:PS )?(?:[A-Z]:\\[^>]*)?>|[%#]|\$(?=[a-z]+ ))\s*/
+const assignment = /^[A-Za-z_]\w*=/
+/** A table's row, a sentence, a field with its value, or a usage line. */
+const outputShape =
+  /^[^#"'|]*\S {3,}[^\s#\\-][^#"']*\S {2,}[^\s#\\-]|^[\w-]+ ([\w-]+: |[=:]|(is|are|was|has|controls|failed|not) )|^[\w-]+ {2,}[A-Z\d<]/
+const comment = /^\s*(#|\/\/|$)/
+
+interface Options {
+  /** The line of the block's first line of text. */
+  readonly line: number
+  /** Whether the author has marked all of it as commands. */
+  readonly isAnnotated: boolean
+  readonly hasShellTag: boolean
+}
+
+export const firstWord = (line: string): string => /^\s*([^\s;|&<>]*)/.exec(line)![1]!
+
+export function startsCommand(line: string): boolean {
+  const word = firstWord(line)
+  if (outputShape.test(line.trim())) return false
+  if (clusterTools.has(word)) return line.trim() !== word
+  if (/^(for|while|until|if|case)$/.test(word)) return /[;[$]|\bin\b|\btrue\b/.test(line)
+  if (/^(\.|source|test|type|set|read|time|open|host|code|go)$/.test(word))
+    return line.trim() !== word
+  if (/^(\W+|do|done|then|else|elif|fi|esac|true|false|return|local|let)$/.test(word)) return false
+  return (
+    programs.has(word) ||
+    shellWords.has(word) ||
+    /^(\.\/[\w/-]+|[\w~./-]*\/[\w.-]+\.sh)$/.test(word)
+  )
+}
+
+export function splitBlock(text: string, options: Options): Block['parts'] {
+  const lines = text.replace(/[^\P{Cc}\n\t]/gu, '').split('\n')
+  const ownPrompt = promptOf(lines, options)
+  const parts: Block['parts'][number][] = []
+  let isInOutput = false
+  for (let index = 0; index < lines.length; ) {
+    const raw = withoutTypography(lines[index]!)
+    const start = ownPrompt ? raw.replace(ownPrompt, '') : raw
+    const isStart = ownPrompt
+      ? start !== raw && (ownPrompt === prompt || startsCommand(start))
+      : isBareStart(start, isInOutput, options)
+    if (!isStart || comment.test(start)) {
+      const before = typeof parts.at(-1) === 'string' ? `${parts.pop()}\n` : ''
+      parts.push(before + lines[index++])
+      isInOutput = raw.trim() !== '' && (isInOutput || !comment.test(raw))
+      continue
+    }
+    const taken = takeCommand(start, lines.slice(index + 1, index + commandLinesMax))
+    const command = taken.join('\n').trim()
+    const placeholders = findPlaceholders(command)
+    parts.push({ text: command, line: options.line + index, placeholders })
+    index += taken.length
+    isInOutput = /\b(env|printenv|ls)\b/.test(command) && taken.length === 1 && !options.hasShellTag
+  }
+  if (parts.every((part) => typeof part === 'string')) return []
+  return parts.filter((part) => typeof part !== 'string' || part.trim() !== '')
+}
+
+/** Undefined if the block's commands have no prompts. */
+function promptOf(lines: readonly string[], { isAnnotated }: Options): RegExp | undefined {
+  const first = lines.findIndex((line) => prompt.test(withoutTypography(line)))
+  const bare = lines.findIndex(startsCommand)
+  if (first >= 0 && !lines.slice(0, first).some((line) => line.includes('<<'))) return prompt
+  const weak = lines.some(
+    (line) => weakPrompt.test(line) && clusterTools.has(firstWord(line.replace(weakPrompt, ''))),
+  )
+  return weak && bare < 0 && !isAnnotated ? weakPrompt : undefined
+}
+
+function isBareStart(line: string, isInOutput: boolean, options: Options): boolean {
+  const text = line.trim()
+  if (options.isAnnotated) return true
+  if (isInOutput) return /^[a-z][\w-]* \S|^exit$/.test(line) && startsCommand(line)
+  if (assignment.test(text)) return options.hasShellTag || /\$\(|`| (kubectl|etcdctl) /.test(text)
+  const isOtherProgram = /^[a-z][\w-]*( [\w./-]+){0,3} --?[a-z]|^[\w-]+\(\) *\{/.test(text)
+  return startsCommand(text) || (options.hasShellTag && isOtherProgram)
+}
+
+/** Returns the lines up to the end of the command. If it never ends, that is all of them. */
+function takeCommand(first: string, rest: readonly string[]): readonly string[] {
+  const [indent = ''] = /^\s*/.exec(first) ?? []
+  const hasPrompts = continuationPrompt.test(rest[0] ?? '') && !/^> *[\w/~.-]+\.\w+$/.test(rest[0]!)
+  const trimEscape = (line: string) => line.replace(/ \\ +$/, ' \\')
+  const taken = [trimEscape(first)]
+  let isInDocument = false
+  for (const line of rest) {
+    // A here-document ends only at a line with one word, so the others need no parsing.
+    const mayEnd = !isInDocument || !/^ |: /.test(taken.at(-1)!)
+    if (mayEnd && isComplete(`${maskPlaceholders(taken.join('\n'))}\n`)) break
+    isInDocument = /<<-? *["'\\]?\w/.test(first)
+    const own = line.startsWith(indent) ? line.slice(indent.length) : line
+    const next = hasPrompts ? own.replace(continuationPrompt, '') : own
+    taken.push(isInDocument ? next.replaceAll('\u00a0', ' ') : trimEscape(withoutTypography(next)))
+  }
+  return taken
+}

@@ -1,0 +1,92 @@
+// Parses GitHub's Markdown, and tolerates what Killercoda and site generators add to it.
+import type { Root } from 'mdast'
+import { fromMarkdown } from 'mdast-util-from-markdown'
+import { gfmFromMarkdown } from 'mdast-util-gfm'
+import { gfm } from 'micromark-extension-gfm'
+import { descendants } from '../../lessons/format/markdown'
+import { OpenError } from '../../transfer/app/limits'
+
+/** The limits that bound the parser's time. A course in one README has about 100,000 characters. */
+const limits = {
+  characters: 500_000,
+  lines: 15_000,
+  'characters in one line': 20_000,
+  'brackets, asterisks and bars in one paragraph': 4_000,
+  'levels of nesting': 40,
+}
+
+const frontMatter = /^(---|\+\+\+) *\n(?=\s*[\w-]+ ?[:=])[\s\S]*?\n\1 *(?=\n|$)/
+const fenceLine = /^([\s>]*(?:[-*+] +|\d+\. +)?)(`{3,}|~{3,})([^`]*)$/
+/** A line with only a tag of Hugo, Jekyll or Docusaurus. */
+const generatorTag = /^\s*(\{\{[<%].*[>%]\}\}|\{%.*%\}|\{:.*\}|:::\w*)\s*$/
+
+export interface ParsedMarkdown {
+  readonly tree: Root
+  /** The file's line for each line of the tree's positions, from index 0. */
+  readonly lines: readonly number[]
+}
+
+/** An annotation after a closing fence becomes part of the block's `meta`. Throws an `OpenError`. */
+export function parseMarkdown(path: string, text: string): ParsedMarkdown {
+  const enforce = (unit: keyof typeof limits, count: number) => {
+    if (count > limits[unit])
+      throw new OpenError(`${path} has more than ${limits[unit]} ${unit}. Split it.`)
+  }
+  enforce('characters', text.length)
+  const source = text.replace(frontMatter, (found) => found.replace(/.+/g, '')).split('\n')
+  enforce('lines', source.length)
+  for (const line of source) {
+    enforce('characters in one line', line.includes('data:image/') ? 0 : line.length)
+    enforce(
+      'levels of nesting',
+      /^(?:\s*(?:>|(?:[-+*]|\d+[.)])\s))*/.exec(line)![0].replace(/[\s\d]/g, '').length / 2,
+    )
+  }
+  for (const paragraph of text.split(/\n\s*\n/))
+    enforce(
+      'brackets, asterisks and bars in one paragraph',
+      paragraph.replace(/[^*_~|[\]<]/g, '').length,
+    )
+  const { prepared, lines } = repairFences(source)
+  const tree = fromMarkdown(prepared.join('\n'), {
+    extensions: [gfm({ singleTilde: false })],
+    mdastExtensions: [gfmFromMarkdown()],
+  })
+  for (const { depth } of descendants(tree)) enforce('levels of nesting', depth)
+  return { tree, lines }
+}
+
+/** In CommonMark, an annotated fence doesn't close, and a tag hides the Markdown up to a blank line. */
+function repairFences(source: readonly string[]) {
+  const prepared: string[] = []
+  const lines: number[] = []
+  let open: { readonly marker: string; readonly index: number } | undefined
+  for (const [index, line] of source.entries()) {
+    const add = (text: string) => lines.push(index + 1) && prepared.push(text)
+    const [, indent = '', marker, rest = ''] = fenceLine.exec(line) ?? []
+    if (!open) {
+      const followsTag = /^\s*<.*>\s*$/.test(prepared.at(-1) ?? '')
+      if (followsTag && (marker || /^\s*[`#*-]/.test(line)) && !line.includes('-->')) add('')
+      if (marker) open = { marker, index: prepared.length }
+      add(generatorTag.test(line) ? '' : withPortLinks(line))
+    } else if (marker?.startsWith(open.marker) && /^\s*(\{\{.*\}\})?\s*$/.test(rest)) {
+      prepared[open.index] += ` ${rest}`
+      open = undefined
+      add(indent + marker)
+    } else add(withPortLinks(line))
+  }
+  return { prepared, lines }
+}
+
+const portUrl = (host: string, port: string): string =>
+  `http://${host === '2' ? 'node01' : 'localhost'}:${port}`
+
+/** The browser's `localhost` is the first machine. */
+const withPortLinks = (line: string): string =>
+  line
+    .replace(/\{\{TRAFFIC_HOST(\d)_(\d+)\}\}/g, (_, host, port) => portUrl(host, port))
+    .replaceAll('{{TRAFFIC_SELECTOR}}', portUrl('1', '80'))
+    .replace(
+      /https?:\/\/\[\[HOST(\d?)_SUBDOMAIN\]\]-(\d+)-\[\[KATACODA_HOST\]\][\w.]*/g,
+      (_, host, port) => portUrl(host, port),
+    )

@@ -1,0 +1,61 @@
+import { parseDocument } from 'yaml'
+import { presets, specOf } from '../../lab/spec/presets'
+import { type ClusterSpec, defaultSpec } from '../../lab/spec/spec'
+import { joinPath } from '../../std/go-path'
+import { isPlainObject } from '../../std/plain-object'
+import { OpenError } from '../../transfer/app/limits'
+import { readCourse } from './course'
+import { readText } from './files'
+import { findFile, requireFile } from './links'
+import { readScenario } from './scenario'
+import type { Workshop, WorkshopFiles } from './workshop'
+
+interface Settings {
+  readonly preset?: string | undefined
+  readonly pages?: readonly string[] | undefined
+  readonly setup?: string | undefined
+}
+
+/** Reads one of `findScenarios`, or without one the folder's Markdown. Throws an `OpenError`. */
+export function readWorkshop(source: WorkshopFiles, scenario: string | undefined): Workshop {
+  const file = [scenario ?? '', '']
+    .flatMap((directory) => ['yaml', 'yml'].map((end) => joinPath(directory, `kubarium.${end}`)))
+    .map((path) => findFile(source, path))
+    .find(Boolean)
+  const { preset, pages, setup }: Settings = file ? readSettings(source, file) : {}
+  const workshop =
+    scenario === undefined ? readCourse(source, pages) : readScenario(source, scenario)
+  const isOtherPreset = preset !== undefined && preset !== workshop.preset
+  return { ...workshop, setup, ...(isOtherPreset && { preset, workers: undefined }) }
+}
+
+function readSettings(source: WorkshopFiles, file: string): Settings {
+  const fail = (problem: string) => new OpenError(`In ${file}, ${problem}.`)
+  const document = parseDocument(readText(source, file))
+  const [error] = document.errors
+  if (error) throw fail(`correct the YAML: ${error.message.replace(/:\n.*/s, '')}`)
+  const fields: unknown = document.toJS() ?? {}
+  if (!isPlainObject(fields)) throw fail('write fields such as "preset: minikube"')
+  const { preset, pages, setup, ...others } = fields
+  const [unknown] = Object.keys(others)
+  if (unknown) throw fail(`"${unknown}" is no field. Use preset, pages or setup`)
+  const id = presets.find((one) => one.id === String(preset).toLowerCase())?.id
+  if (preset !== undefined && !id)
+    throw fail(`"${preset}" is no preset. Use one of ${presets.map((one) => one.id).join(', ')}`)
+  if (pages !== undefined && !Array.isArray(pages)) throw fail('pages must be a list of files')
+  return {
+    preset: id,
+    pages: pages?.map((path, index) =>
+      requireFile(source, { file, field: `pages[${index}]` }, path),
+    ),
+    setup: setup === undefined ? undefined : requireFile(source, { file, field: 'setup' }, setup),
+  }
+}
+
+export function workshopSpec({
+  preset,
+  workers,
+}: Pick<Workshop, 'preset' | 'workers'>): ClusterSpec {
+  const spec = specOf(presets.find(({ id }) => id === preset)!, defaultSpec.seed)
+  return { ...spec, workers: workers ?? spec.workers }
+}

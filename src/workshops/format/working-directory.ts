@@ -1,0 +1,60 @@
+// Few courses say in which directory their commands run, so it follows from the files that they name.
+import { joinPath } from '../../std/go-path'
+import { baseName, isBelow, parentOf } from '../../transfer/app/paths'
+import { isMarkdown, isPicture } from './files'
+import type { Command, Workshop } from './workshop'
+
+export interface WorkingDirectory {
+  readonly directory: string
+  /** The files of other directories that the page's commands name without a path, by that name. */
+  readonly links: ReadonlyMap<string, string>
+}
+
+interface PageFacts {
+  readonly path: string
+  readonly linked: readonly string[]
+  readonly commands: readonly Command[]
+}
+
+/** A word with a slash or an ending, or the argument of `cd`, `-f` or `-k`. */
+const pathWord =
+  /(?<=[\s=]|^)(?:\.{0,2}[\w-]*[./][\w./-]*\w|(?<=(?:^cd|-[fk]) )\w[\w-]*)(?=\/?(?:[\s;]|$))/g
+
+/** Chooses the directory in which most of the named files exist, and in a tie the page's own. */
+export function findWorkingDirectory(
+  { files, scenario }: Workshop,
+  page: PageFacts,
+): WorkingDirectory {
+  if (scenario !== undefined) return { directory: scenario, links: new Map() }
+  const all = [...files.keys()].filter((path) => !isMarkdown(path) && !isPicture(path))
+  const existing = new Set(all.flatMap(withAncestors))
+  const texts = page.commands.map(({ text }) => text.split('<<')[0]!)
+  // After a `cd`, names are relative to another directory.
+  const firstCd = texts.findIndex((text) => /^cd /.test(text))
+  const named = new Set(
+    texts
+      .slice(0, firstCd < 0 ? undefined : firstCd + 1)
+      .flatMap((text) => text.match(pathWord) ?? []),
+  )
+  const missingIn = (directory: string) =>
+    [...named].filter((name) => !existing.has(joinPath(directory, name)))
+  const own = parentOf(page.path)
+  const linked = page.linked.filter((path) => existing.has(path))
+  const below = all.filter(
+    (path) => isBelow(path, own) && !/solution|answer/i.test(path.slice(own.length)),
+  )
+  const candidates = new Set([...withAncestors(own), ...linked.map(parentOf)])
+  const [directory = own] = [...candidates].sort(
+    (a, b) => missingIn(a).length - missingIn(b).length,
+  )
+  const links = missingIn(directory).flatMap((name): [string, string][] => {
+    const isNamed = (path: string) => baseName(path) === name
+    const namesakes = below.filter(isNamed)
+    const path = linked.find(isNamed) ?? (namesakes.length === 1 ? namesakes[0] : undefined)
+    return path ? [[name, path]] : []
+  })
+  return { directory, links: new Map(links) }
+}
+
+const withAncestors = (path: string): readonly string[] =>
+  path === '' ? [''] : [path, ...withAncestors(parentOf(path))]
