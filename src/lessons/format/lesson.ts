@@ -34,6 +34,9 @@ export type Move = Script | LessonFile
 export type Block =
   | { readonly type: 'paragraph'; readonly children: readonly Inline[] }
   | { readonly type: 'list'; readonly isOrdered: boolean; readonly items: readonly Text[] }
+  /** Its first row is the header. */
+  | { readonly type: 'table'; readonly rows: readonly (readonly (readonly Inline[])[])[] }
+  | { readonly type: 'details'; readonly summary: string; readonly content: Text }
   /** Any other code block, which is only displayed. */
   | { readonly type: 'listing'; readonly text: string }
   | Move

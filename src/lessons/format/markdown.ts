@@ -1,6 +1,9 @@
 // Parses Markdown with mdast, and converts its tree to a lesson's `Text`.
+
 import type { Code, Nodes, PhrasingContent, Root, RootContent } from 'mdast'
 import { fromMarkdown } from 'mdast-util-from-markdown'
+import { gfmTableFromMarkdown } from 'mdast-util-gfm-table'
+import { gfmTable } from 'micromark-extension-gfm-table'
 import type { Block, Inline, Problem, Text } from './lesson'
 import { fileNameLengthMax } from './limits'
 import { splitCommands } from './script'
@@ -18,6 +21,8 @@ export interface ParseContext {
 }
 
 const shellLanguages: readonly string[] = ['sh', 'bash', 'shell', 'zsh']
+/** The opening tag with its summary, any text up to the first blank line, and the closing tag if it is there. */
+const detailsStart = /^<details>\s*(?:<summary>(.*?)<\/summary>)?(.*?)(<\/details>)?$/is
 const linkPrefixes: readonly string[] = ['https://', 'http://', '#lesson=']
 
 /** Removes a byte order mark, and replaces Windows and old Mac line endings. */
@@ -79,15 +84,57 @@ function sourceOf({ position }: Nodes, { source }: ParseContext): string {
 }
 
 export function toText(nodes: readonly RootContent[], context: ParseContext): Text {
-  return nodes.flatMap((node) => convertBlock(node, context))
+  const htmlAt = (index: number) => (nodes[index]?.type === 'html' ? nodes[index].value.trim() : '')
+  const text: Block[] = []
+  for (let index = 0; index < nodes.length; index += 1) {
+    const [start, summary = 'Details', prose = '', closing] = detailsStart.exec(htmlAt(index)) ?? []
+    const end = !start
+      ? -1
+      : closing
+        ? index
+        : nodes.findIndex((_, at) => at > index && /^<\/details>$/i.test(htmlAt(at)))
+    if (end < 0) text.push(...convertBlock(nodes[index]!, context))
+    else {
+      const lead: Text = prose.trim()
+        ? [{ type: 'paragraph', children: [{ type: 'text', text: prose }] }]
+        : []
+      const content = [...lead, ...toText(nodes.slice(index + 1, end), context)]
+      text.push({ type: 'details', summary: summary.replace(/<[^<>]*>/g, ''), content })
+      index = end
+    }
+  }
+  return text
+}
+
+/**
+ * Undefined unless the paragraph is a table. It is parsed on its own, so that the file's structure
+ * stays as in earlier versions.
+ */
+function toTable(source: string, context: ParseContext): Block | undefined {
+  if (!/^.*\|.*\n\s*[|:-]/.test(source)) return undefined
+  const text = source.replace(/\n[ >]+/g, '\n')
+  const { children } = fromMarkdown(text, {
+    extensions: [gfmTable()],
+    mdastExtensions: [gfmTableFromMarkdown()],
+  })
+  if (children.length !== 1 || children[0]?.type !== 'table') return undefined
+  const own = { ...context, source: text }
+  return {
+    type: 'table',
+    rows: children[0].children.map((row) =>
+      row.children.map((cell) => toInlines(cell.children, own)),
+    ),
+  }
 }
 
 function convertBlock(node: RootContent, context: ParseContext): Text {
   switch (node.type) {
     case 'paragraph': {
       const source = sourceOf(node, context)
-      const isTable = source.startsWith('|') && source.includes('\n')
-      if (isTable) return [{ type: 'listing', text: source }]
+      const table = toTable(source, context)
+      if (table) return [table]
+      if (source.startsWith('|') && source.includes('\n'))
+        return [{ type: 'listing', text: source }]
       return [{ type: 'paragraph', children: toInlines(node.children, context) }]
     }
     case 'heading': {

@@ -5,6 +5,7 @@ import type { LessonFile, Mistake, Move, Script, Step, Text } from './lesson'
 export function movesOf(text: Text): readonly Move[] {
   return text.flatMap((block) => {
     if (block.type === 'list') return block.items.flatMap(movesOf)
+    if (block.type === 'details') return movesOf(block.content)
     return block.type === 'script' || block.type === 'file' ? [block] : []
   })
 }

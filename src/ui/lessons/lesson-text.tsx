@@ -44,6 +44,15 @@ function BlockView({ block, renderMove }: Pick<Props, 'renderMove'> & { readonly
       </List>
     )
   }
+  if (block.type === 'details') {
+    return (
+      <details>
+        <summary className="in-open:mb-2">{block.summary}</summary>
+        <LessonText text={block.content} renderMove={renderMove} />
+      </details>
+    )
+  }
+  if (block.type === 'table') return <Table rows={block.rows} />
   const rendered = block.type === 'listing' ? undefined : renderMove?.(block)
   return (
     rendered ?? (
@@ -52,6 +61,28 @@ function BlockView({ block, renderMove }: Pick<Props, 'renderMove'> & { readonly
         <Listing text={block.text} />
       </div>
     )
+  )
+}
+
+function Table({ rows }: Pick<Extract<Block, { type: 'table' }>, 'rows'>) {
+  const [head, ...body] = rows.map((cells, row) => {
+    const Cell = row === 0 ? 'th' : 'td'
+    return (
+      <tr key={row}>
+        {cells.map((inlines, index) => (
+          <Cell key={index}>
+            <InlineText inlines={inlines} />
+          </Cell>
+        ))}
+      </tr>
+    )
+  })
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
+    <table tabIndex={0}>
+      <thead>{head}</thead>
+      <tbody>{body}</tbody>
+    </table>
   )
 }
 
@@ -72,8 +103,16 @@ function ShellWord({ word }: { readonly word: string }): ReactNode {
   )
 }
 
-/** Code whose long lines wrap at spaces, with a hanging indent, so that none is cut off. */
-export function Listing({ text }: { readonly text: string }) {
+/** Code whose long lines wrap at spaces, with a hanging indent, and whose `marks` stand out. */
+export function Listing({
+  text,
+  marks = [],
+}: {
+  readonly text: string
+  readonly marks?: readonly string[]
+}) {
+  const isMarked = (word: string) =>
+    marks.some((mark) => word.includes(mark) || mark.split(' ').includes(word))
   return (
     <pre className="lesson-listing">
       {text
@@ -81,9 +120,15 @@ export function Listing({ text }: { readonly text: string }) {
         .split('\n')
         .map((line, index) => (
           <span key={index}>
-            {line.split(SHELL_WORD).map((word, position) => (
-              <ShellWord key={position} word={word} />
-            ))}
+            {line
+              .split(SHELL_WORD)
+              .map((word, position) =>
+                isMarked(word) ? (
+                  <mark key={position}>{word}</mark>
+                ) : (
+                  <ShellWord key={position} word={word} />
+                ),
+              )}
             {'\n'}
           </span>
         ))}
@@ -99,7 +144,7 @@ export function InlineText({ inlines }: { readonly inlines: readonly Inline[] })
 const UNBROKEN_LENGTH_MAX = 28
 
 /** Short code stays on one line. Longer code wraps at spaces, and not after a flag's hyphens. */
-function InlineCode({ text }: { readonly text: string }) {
+export function InlineCode({ text }: { readonly text: string }) {
   if (text.length <= UNBROKEN_LENGTH_MAX)
     return <code className="lesson-code whitespace-nowrap">{text}</code>
   return (

@@ -25,6 +25,7 @@ function codeIn(text: Text): readonly string[] {
     })
   return text.flatMap((block) => {
     if (block.type === 'paragraph') return spans(block.children)
+    if (block.type === 'details') return codeIn(block.content)
     if (block.type === 'list') return block.items.flatMap(codeIn)
     return block.type === 'script' ? block.text : []
   })
