@@ -47,7 +47,7 @@ function startPage(root: HTMLElement): void {
     location.replace(`join${location.search}${location.hash}`)
   else if (teacherSecret() && (isTeacherLink || location.search === privateScreenQuery))
     startTeacher(root).catch(showLoadError)
-  else if (location.hash.startsWith('#lesson=')) startLesson(root).catch(showLoadError)
+  else if (/^#(lesson|workshop)=/.test(location.hash)) startLesson(root).catch(showLoadError)
   else startSimulator(root).catch(showLoadError)
 }
 

@@ -10,6 +10,7 @@ import { postponedRunStore } from '../session/runs/postponed-run'
 import { switchRun } from '../session/runs/switch-run'
 import { taskStore } from '../session/runs/task'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
+import { workshopPlaceOf } from '../session/teaching/open-workshop'
 import { notify, select } from '../session/view/ui-state'
 import { applySharedPage } from './apply-shared-page'
 import { commonFeatures } from './common-features'
@@ -22,6 +23,8 @@ export function createPage(options: Pick<PageOptions, 'startEngine' | 'keyScope'
     createFeatures: (page) => ({
       ...commonFeatures(page),
       openRunFile: (name, text) => openRunFile(page, name, text),
+      openWorkshop: async (source) =>
+        (await import('./share/open-workshop')).openWorkshop(page, source),
     }),
   })
   const startEffects = () => {
@@ -75,12 +78,12 @@ const restorePageState = perRun((run) => {
 
 /**
  * Persists the run, and saves its spec as the default once its cluster is up. Otherwise a cluster that
- * is too large for this computer would start again in the next tab. A lesson's cluster, or the copy of
+ * is too large for this computer would start again in the next tab. A lesson's or workshop's cluster, or the copy of
  * a real one, never becomes the default.
  */
 const storePresent = perSession((session) => {
   const { page, spec } = session
   persistRun(page.run)
-  if (spec.nodes) return
+  if (spec.nodes || workshopPlaceOf(page)) return
   whenUp(session, () => lessonTabStore(page).getState().isOpen || writeSetting('spec', spec))
 })

@@ -1,4 +1,4 @@
-// The page's start from a lesson link or a SCORM package. The cluster is set up while it renders.
+// The page's start from a lesson's or workshop's link, or a SCORM package. The cluster is set up while it renders.
 import { startEngine, startEngineLater } from '../../hosts/engine/client'
 import type { TakeEngine } from '../lessons/homework/early-engine'
 import { openLessonLink } from '../lessons/homework/open-link'
@@ -46,8 +46,9 @@ export async function renderLessonPage(
   const session = openSession(page, startEngineLater(start.spec, options, isNeeded), start)
   postponedRunStore(page).setState({ session, startOwnRun, openFirstRun })
   showRun(start, session)
+  const panels = preloadLessonPanels(location.hash.startsWith('#workshop='))
   const opened = open(page)
-  await preloadLessonPanels()
+  await panels
   renderApp(root, page)
   await opened
   startOwnRun()

@@ -10,6 +10,7 @@ import { perSession } from '../session/owners/stores'
 import { derive } from '../session/sources/derive'
 import { useValue } from '../session/sources/hooks'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
+import { workshopPlaceOf } from '../session/teaching/open-workshop'
 import { storyStore } from '../session/teaching/story-state'
 import { isBrowserOpenOf } from '../session/view/browser-state'
 import {
@@ -48,7 +49,9 @@ export const openPanelsOf = perSession((session) => {
       // In presenter mode, the manifest counts only once the user has opened it there.
       manifest: stores.view.getState().editorOpen && (!isPresenting || order.includes('manifest')),
       // Presenter mode and a small window show the lesson at the bottom of the page instead.
-      lesson: lesson.isOpen && !(isPresenting && !lesson.examView) && !small.matches(),
+      lesson: lesson.isOpen
+        ? !(isPresenting && !lesson.examView) && !small.matches()
+        : !!workshopPlaceOf(page),
       follow: stores.story.getState().request !== undefined,
       connection: stores.connection.getState().isOpen,
     }
@@ -86,7 +89,10 @@ export function frontTab(page: Page, open: readonly Panel[]): Panel | undefined 
   return front === 'inspector' && hasDetailsBelow(page, open) ? workTab(open) : front
 }
 
-/** Whether a panel is open and in front. In presenter mode, the tabs and the drawers share one place. */
+/**
+ * Whether a panel is open and in front. In presenter mode, the tabs and the drawers share one place,
+ * unless a workshop needs both.
+ */
 export function isPanelShown(
   page: Page,
   panel: Panel,
@@ -96,7 +102,7 @@ export function isPanelShown(
   // A phone has room for one drawer.
   if (small.matches() && panel === 'browser') return front === panel
   if (small.matches() && panel === 'terminal' && front === 'browser') return false
-  const isPresenting = presenterStore(page).getState().on
+  const isPresenting = presenterStore(page).getState().on && !workshopPlaceOf(page)
   if (isDrawer(panel)) return open.includes(panel) && (!isPresenting || isDrawer(front))
   return (isPresenting ? front : frontTab(page, open)) === panel
 }

@@ -11,6 +11,7 @@ import { whenUp } from './when-up'
 
 const HomeworkDialogs = lazyComponent(() => import('../lessons/homework/homework-dialogs'))
 const LearnDialog = lazyComponent(() => import('../lessons/learn/learn-dialog'))
+const WorkshopDialog = lazyComponent(() => import('../lessons/workshop/open-dialog'))
 const CompareDialog = lazyComponent(() => import('../runs/compare/compare-dialog'))
 
 /** The dialogs, links and files that start, save or share a run, and the offline support. */
@@ -29,6 +30,7 @@ export function RunOverlays() {
     <>
       <NewVersion />
       <Suspense>{dialog === 'compare' && <CompareDialog />}</Suspense>
+      <Suspense>{dialog === 'workshop' && <WorkshopDialog />}</Suspense>
       <Suspense>{dialog === 'learn' && <LearnDialog />}</Suspense>
       <Suspense>{HOMEWORK_DIALOGS.some((name) => name === dialog) && <HomeworkDialogs />}</Suspense>
     </>

@@ -1,4 +1,5 @@
 import { useValue } from '../session/sources/hooks'
+import { useHasWorkshop } from '../session/teaching/open-workshop'
 import { browserSizeStore, isBrowserOpenOf } from '../session/view/browser-state'
 import './workspace.css'
 import { type CSSProperties, type ReactNode, Suspense, useEffect } from 'react'
@@ -34,6 +35,7 @@ const TablesView = lazyComponent(() => import('../tables/tables-view'))
 export const EditorTabs = lazyComponent(() => import('../editor/editor-tabs'))
 const FollowPanel = lazyComponent(() => import('../follow/follow-panel'))
 const LessonPanel = lazyComponent(() => import('../lessons/lesson-panel'))
+const WorkshopPanel = lazyComponent(() => import('../lessons/workshop/workshop-panel'))
 const Inspector = lazyComponent(() => import('../inspector/inspector'))
 const ConnectionPanel = lazyComponent(() => import('../inspector/connection/connection-panel'))
 const TerminalPanel = lazyComponent(() => import('../terminal/terminal-panel'))
@@ -43,7 +45,8 @@ const BrowserPanel = lazyComponent(() => import('../browser/browser-panel'))
 /** The delay before Details is preloaded, which lets the editor load first. */
 const preloadAfterMs = 1_000
 
-export const preloadLessonPanels = () => Promise.all([EditorTabs.preload(), LessonPanel.preload()])
+export const preloadLessonPanels = (isWorkshop: boolean) =>
+  Promise.all([EditorTabs.preload(), (isWorkshop ? WorkshopPanel : LessonPanel).preload()])
 
 /**
  * The stage, the side panel on its left, and the terminal below. In a small window the side panel
@@ -54,9 +57,10 @@ export function Workspace() {
   const page = usePage()
   const open = useOpenPanels()
   const isSmall = small.use()
-  const isPresenting = presenterStore.use((state) => state.on) && !isSmall
+  const hasWorkshop = useHasWorkshop()
+  const isPresenting = presenterStore.use((state) => state.on) && !isSmall && !hasWorkshop
   const room = useWindowWidth()
-  const hasLesson = lessonTabStore.use((state) => state.isOpen)
+  const hasLesson = lessonTabStore.use((state) => state.isOpen) || hasWorkshop
   useEffect(() => {
     viewStore(page).setState({ editorOpen: !isSmall && readSetting('editorOpen') })
   }, [isSmall])
@@ -91,9 +95,11 @@ export function Workspace() {
     (story) => story.ownsMoment || story.request?.question === 'follow',
   )
   const needsStage = hasLesson || (tab === 'follow' && isStepping)
-  const isStageCovered = isSmall && !!tab && !needsStage && !isDrawerFront
+  // A phone has room for two of a workshop's text, its terminal and the stage.
+  const isStageCovered =
+    isSmall && !!tab && (hasWorkshop ? open.some(isDrawer) : !needsStage && !isDrawerFront)
   // A lesson needs the height, so the terminal is then below the stage only.
-  const isFullHeight = open.includes('lesson')
+  const isFullHeight = open.includes('lesson') && !isSmall
   const isTerminalShown = isPanelShown(page, 'terminal', open)
   return (
     <Main room={room} hasWideTerminal={isLessonBeside && isTerminalShown && !isPresenting}>
@@ -112,7 +118,7 @@ export function Workspace() {
                     ? 'absolute inset-0 z-20'
                     : `border-t border-line ${hasLesson ? 'h-[55%]' : 'h-[45%]'}`
                 }
-                hidden={isDrawerFront}
+                hidden={isDrawerFront && !hasWorkshop}
               >
                 {column}
               </div>
@@ -197,7 +203,9 @@ interface TabsProps {
 function Tabs({ open, front, isLessonBeside }: TabsProps) {
   const page = usePage()
   const { id } = useSession()
-  const isPresenting = presenterStore.use((state) => state.on)
+  const hasLesson = lessonTabStore.use((state) => state.isOpen)
+  const isWorkshop = useHasWorkshop() && !hasLesson
+  const isPresenting = presenterStore.use((state) => state.on) && !isWorkshop
   const content = (panel: Panel, what: string, children: ReactNode) =>
     open.includes(panel) && (
       <Lazy what={what} fallback={null}>
@@ -210,7 +218,11 @@ function Tabs({ open, front, isLessonBeside }: TabsProps) {
       <EditorTabs
         hasEditor={open.includes('manifest')}
         isCovered={isPresenting && isDrawer(open.at(-1))}
-        lesson={content('lesson', 'The lesson', <LessonPanel showsGoalsOnly={showsGoalsOnly} />)}
+        lesson={
+          isWorkshop
+            ? content('lesson', 'The workshop', <WorkshopPanel isHidden={showsGoalsOnly} />)
+            : content('lesson', 'The lesson', <LessonPanel showsGoalsOnly={showsGoalsOnly} />)
+        }
         isLessonBeside={isLessonBeside}
         hasDetailsBelow={hasDetailsBelow(page, open)}
         tools={{

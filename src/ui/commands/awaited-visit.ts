@@ -1,4 +1,5 @@
 // Starts the visitors of an app that has just been applied, as soon as their visits can succeed.
+
 import { splitKey } from '../../api/object'
 import { serviceUrl } from '../../lab/entrances/entrances'
 import { SECOND } from '../base/time'
@@ -8,6 +9,7 @@ import type { Session } from '../session/owners/session'
 import { perSession } from '../session/owners/stores'
 import { waitFor } from '../session/sources/wait-for'
 import { isLessonRun } from '../session/teaching/lesson-run'
+import { workshopPlaceOf } from '../session/teaching/open-workshop'
 import { editorLinkOf } from '../session/work/editor-link'
 import { virtualWait } from './virtual-wait'
 import {
@@ -30,7 +32,7 @@ const latestOf = perSession((): { visit?: AwaitedVisit } => ({}))
 
 /** A later call cancels this one, and so does a stream that the user starts or stops. */
 export async function visitWhenReady(session: Session, visit: AwaitedVisit): Promise<void> {
-  if (!supports(session, 'traffic') || isLessonRun(session)) return
+  if (!supports(session, 'traffic') || isLessonRun(session) || workshopPlaceOf(session.page)) return
   const { lab, ended } = session
   const store = visitorChoiceStore(session)
   const url = shownStream(session)?.url

@@ -3,6 +3,7 @@ import type { Page } from '../session/owners/page'
 import { fileTabs, showAwaited, userFileTabs, writeFileTab } from './awaited/awaited'
 import { chartsStore, saveChartTabs } from './chart/charts'
 import { openInEditor, requestEditorAction } from './editor-commands'
+import { tabVersion } from './tabs/earlier-tabs'
 import {
   closeStarter,
   provideFile,
@@ -11,6 +12,7 @@ import {
   showFile,
   withdrawFile,
 } from './tabs/lesson-files'
+import { tabsStore } from './tabs/tabs'
 
 const loadAnnotationEditor = () => import('./edits/annotation-editor')
 
@@ -21,6 +23,7 @@ export function createEditor(page: Page): Editor {
     openAwaited: (requested) => showAwaited(page, requested),
     files: () => fileTabs(page),
     userFiles: () => userFileTabs(page),
+    tabVersions: () => tabsStore(page).getState().tabs.map(tabVersion),
     leftOutFiles: () => chartsStore(page.run).getState().latest?.leftOut ?? [],
     writeFile: (name, text) => writeFileTab(page, name, text),
     saveChartTabs: () => saveChartTabs(page.shown),

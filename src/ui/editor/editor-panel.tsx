@@ -6,6 +6,7 @@ import { useCapability } from '../session/capabilities'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage, useSession } from '../session/owners/contexts'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
+import { useHasWorkshop } from '../session/teaching/open-workshop'
 import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
 import { panelOrderStore, scriptTabStore } from '../session/view/panel-order'
 import { editorLinkOf } from '../session/work/editor-link'
@@ -219,11 +220,12 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
  */
 function useIsLinked(isInFront: boolean, isFirstExample: boolean): boolean {
   const hasLesson = lessonTabStore.use((state) => state.isOpen)
+  const hasWorkshop = useHasWorkshop()
   const isAboveLesson = panelOrderStore.use(
     ({ order }) => order.indexOf('manifest') > order.indexOf('lesson'),
   )
   const isNeeded = useIsEngineLoaded() || !isFirstExample
-  return isNeeded && (isInFront || !hasLesson || isAboveLesson)
+  return isNeeded && (isInFront || !(hasLesson || hasWorkshop) || isAboveLesson)
 }
 
 function focusLine(editor: TextEditor, line: number | undefined): void {

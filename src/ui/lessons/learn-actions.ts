@@ -13,6 +13,12 @@ export function learnActions(page: Page): readonly PageAction[] {
       run: () => openDialog(page, 'learn'),
     },
     {
+      id: 'open-workshop',
+      label: 'Open workshop…',
+      keywords: 'course markdown killercoda scenario',
+      run: () => openDialog(page, 'workshop'),
+    },
+    {
       id: 'break-something',
       label: 'Break something',
       keywords: 'random challenge fix it',

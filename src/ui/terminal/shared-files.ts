@@ -1,5 +1,5 @@
 import { syncedTabContents } from '../commands/shell/synced-tab-contents'
-import { readTabFiles } from '../commands/shell/tab-files'
+import { readTabFiles, saveTabs } from '../commands/shell/tab-files'
 import type { Session } from '../session/owners/session'
 import { perSession } from '../session/owners/stores'
 
@@ -22,21 +22,8 @@ export class SharedFiles {
     void markExistingFilesSynced(session)
   }
 
-  /** Writes the changed tabs to their files. Undefined if there is nothing to write. */
   pushTabs(): Promise<unknown> | undefined {
-    const savedCharts = this.#session.page.editor.saveChartTabs()
-    const changed = this.#session.page.editor
-      .files()
-      .filter(
-        ({ name, text, chart, app }) =>
-          !chart && !app && text !== '' && this.#synced.get(name) !== text,
-      )
-    if (changed.length === 0) return savedCharts
-    for (const { name, text } of changed) this.#synced.set(name, text)
-    const writes = changed.map(
-      ({ name, text }) => ({ type: 'writeFile', path: name, text }) as const,
-    )
-    return this.#session.engine.lab.command(writes).catch(() => [])
+    return saveTabs(this.#session)
   }
 
   /**

@@ -16,6 +16,7 @@ import { ScriptStart } from './script-start'
 import { SharedFiles } from './shared-files'
 
 const interrupt = '\x03'
+const leftKey = '\x1b[D'
 /** Ctrl+E and Ctrl+U. */
 const clearLineKeys = ['\x05', '\x15']
 /** Two lines in gray, short enough for the narrow terminal of presenter mode. */
@@ -143,6 +144,23 @@ export class ShellView implements ShellKeyboard {
 
   get isIdle(): boolean {
     return this.#prompt.isIdle
+  }
+
+  get hasEnded(): boolean {
+    return this.#prompt.hasEnded
+  }
+
+  get isRemote(): boolean {
+    return this.#isRaw || !this.#files
+  }
+
+  offerLine(line: string, end: number): void {
+    // A pod's shell may have no line editor.
+    const moves = this.#isRaw ? [] : Array.from(line.slice(end), () => leftKey)
+    for (const key of [...clearLineKeys, ...line.replaceAll('\t', ' '), ...moves])
+      this.#handleInput(key)
+    this.#terminal.scrollToBottom()
+    this.focus()
   }
 
   waitForPrompt(): Promise<boolean> {

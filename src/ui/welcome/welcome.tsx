@@ -12,6 +12,7 @@ import { perSession } from '../session/owners/stores'
 import { derive } from '../session/sources/derive'
 import { useLab, useValue } from '../session/sources/hooks'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
+import { useHasWorkshop } from '../session/teaching/open-workshop'
 import { moreButtonId, powerButtonId, usePointAt } from '../session/view/bubble-state'
 import { Offer } from '../session/view/offer'
 import { presenterStore } from '../session/view/presenter-mode'
@@ -72,7 +73,8 @@ const factsSourceOf = perSession((session) => {
 /** The guide of a first visit: a bubble on the stage, and a sentence for the narrator. */
 export function Welcome({ onStartLesson }: { onStartLesson(): void }) {
   const done = welcomeStore.use((state) => state.done)
-  const isInLesson = lessonTabStore.use((state) => state.isOpen)
+  const hasWorkshop = useHasWorkshop()
+  const isInLesson = lessonTabStore.use((state) => state.isOpen) || hasWorkshop
   const isPresenting = presenterStore.use((state) => state.on)
   const session = useSession()
   const page = usePage()

@@ -61,6 +61,26 @@ export async function readFolder({ root, sizes, read }: Folder): Promise<Worksho
   }
 }
 
+/** Only this many pages are searched for a command, the nearest to the top first. */
+const searchedPagesMax = 20
+
+/** Whether a folder has a scenario, or a page with a command for a cluster. A lesson doesn't count. */
+export async function hasInstructions({ root, sizes, read }: Folder): Promise<boolean> {
+  const paths = [...sizes.keys()]
+    .filter((path) => isMarkdown(path) || /\/index\.json$/i.test(path))
+    .filter((path) => !isIgnored(path, root) && sizes.get(path)! <= fileBytesMax)
+    .sort((a, b) => a.split('/').length - b.split('/').length)
+    .slice(0, searchedPagesMax)
+  const files = await read(paths)
+  return paths
+    .map((path) => readTextOrNone({ files }, path))
+    .some(
+      (text) =>
+        /kubectl |minikube start|helm install|kind create|"imageid"/.test(text) &&
+        !/^### ?Start:/im.test(text),
+    )
+}
+
 /** GitHub's archives add the branch to the repository's name. */
 const directoryName = (name: string): string =>
   name.replace(/[^\p{L}\p{N}_.-]+/gu, '-').replace(/^[.-]+|-(main|master)?$/g, '') || 'workshop'
@@ -73,7 +93,7 @@ export function readText({ files }: WorkshopFiles, path: string): string {
 }
 
 /** Like `readText`, but empty if the file isn't text. */
-export function readTextOrNone(source: WorkshopFiles, path: string): string {
+export function readTextOrNone(source: Pick<WorkshopFiles, 'files'>, path: string): string {
   const decoded = decodeText(source.files.get(path) ?? new Uint8Array())
   return 'text' in decoded ? decoded.text.replaceAll('\r\n', '\n') : ''
 }

@@ -75,3 +75,6 @@ export interface SuggestedFile {
 
 export const commandsOf = (blocks: readonly Pick<Block, 'parts'>[]): readonly Command[] =>
   blocks.flatMap(({ parts }) => parts.filter((part) => typeof part !== 'string'))
+
+/** The `<meta>` that lists the archives of a site's workshops, separated by spaces. */
+export const servedMetaName = 'kubarium-workshops'

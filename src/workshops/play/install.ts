@@ -28,7 +28,8 @@ export async function install(lab: LabChannel, workshop: Workshop): Promise<stri
   const [written] = await lab.command([
     { type: 'writeDirectory', path: directoryOf(workshop), files },
   ])
-  if (!written?.ok) return written?.error
+  // The directory exists if a reload has interrupted an earlier attempt.
+  if (written?.ok === false && !written.error.endsWith('File exists')) return written.error
   const scripts = files.filter(({ name, data }) => data.startsWith('#!') || name.endsWith('.sh'))
   const commands = [
     ...(scripts.length > 0

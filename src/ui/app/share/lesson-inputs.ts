@@ -2,8 +2,8 @@
 
 import { useEffect } from 'react'
 import { readHead } from '../../base/sharing/text-file'
-import type { NamedFile } from '../../editor/files/open-files'
 import { usePage } from '../../session/owners/contexts'
+import type { NamedFile } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
 import { dialogStore, notify } from '../../session/view/ui-state'
 
@@ -11,15 +11,17 @@ function reportFailure(page: Page, error: unknown): void {
   notify(page, `Couldn't open the lesson: ${String(error)}`, 'bad')
 }
 
-/** Opens the lesson in the URL fragment, and removes the fragment so that a reload continues it. */
+/** Opens the lesson or workshop in the URL fragment, and removes that so that a reload continues it. */
 export async function takeLessonLink(
   page: Page,
   open: (hash: string) => Promise<void>,
 ): Promise<void> {
   const { hash, pathname, search } = location
-  if (!hash.startsWith('#lesson=')) return
+  const [, kind, url = ''] = /^#(lesson|workshop)=(.*)/.exec(hash) ?? []
+  if (!kind) return
   history.replaceState(history.state, '', pathname + search)
-  await open(hash).catch((error) => reportFailure(page, error))
+  if (kind === 'workshop') await page.features.openWorkshop?.({ url, isLinked: true })
+  else await open(hash).catch((error) => reportFailure(page, error))
 }
 
 export function useLessonLinks(): void {
@@ -41,7 +43,7 @@ const LESSON_HEAD_BYTES = 100_000
 async function kindOf(file: NamedFile): Promise<string | undefined> {
   const isMarkdown = /\.(md|markdown)$/i.test(file.name)
   const head = await readHead(file, isMarkdown ? LESSON_HEAD_BYTES : 200)
-  if (isMarkdown) return /^###\s*Start\b/im.test(head) ? 'lesson' : undefined
+  if (isMarkdown) return /^###\s*Start\s*(:|$)/im.test(head) ? 'lesson' : undefined
   return /^\s*\{\s*"kubarium"\s*:\s*"(result|progress)"/.exec(head)?.[1]
 }
 

@@ -1,6 +1,6 @@
 import type { WebResource } from '../../../lab/traffic/web-page'
+import { limitedCounter } from '../../base/html/limits'
 import { dataUrlOf, decodeBody } from './content-type'
-import { limitedCounter } from './limits'
 import { resolveWebUrl } from './web-url'
 
 // Every closing delimiter is optional, so that no match fails late and the scan stays linear.

@@ -1,6 +1,11 @@
 import type { WebPage } from '../../../lab/traffic/web-page'
+import {
+  enforceLimit,
+  enforceWordLimit,
+  limitedCounter,
+  UnshowablePage,
+} from '../../base/html/limits'
 import { dataUrlOf, decodeBody, mediaTypeOf } from './content-type'
-import { enforceLimit, enforceWordLimit, limitedCounter, UnshowablePage } from './limits'
 import { rewriteHtml } from './rewrite-html'
 import { sanitize } from './sanitize'
 

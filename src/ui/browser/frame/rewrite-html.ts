@@ -1,10 +1,10 @@
 // Makes a page self-contained, before the browser's own parser receives any of it.
 import { serialize, defaultTreeAdapter as tree } from 'parse5'
 import type { WebPage } from '../../../lab/traffic/web-page'
+import { enforceWordLimit, limitedCounter } from '../../base/html/limits'
+import { type ParsedElement, parseHtml } from '../../base/html/parse-html'
 import { inertUrlPrefix } from './frame-document'
 import { Inliner } from './inliner'
-import { enforceWordLimit, limitedCounter } from './limits'
-import { type ParsedElement, parseHtml } from './parse-html'
 import { resolveWebUrl } from './web-url'
 
 type Attributes = Map<string, string>

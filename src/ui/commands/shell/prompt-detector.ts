@@ -16,6 +16,10 @@ export class PromptDetector {
     return this.#state === 'starting' || this.#state === 'prompt'
   }
 
+  get hasEnded(): boolean {
+    return this.#state === 'ended'
+  }
+
   /** Resolves at the next prompt, or at once if there is one. False if the wait was cancelled. */
   wait(): Promise<boolean> {
     if (this.#state === 'prompt' || this.#state === 'ended') return Promise.resolve(this.isIdle)

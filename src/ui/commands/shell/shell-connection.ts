@@ -7,6 +7,7 @@ import { recordTerminalInput } from '../../session/downloads/consent-state'
 import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
 import { lessonTabStore } from '../../session/teaching/lesson-tab'
+import { workshopPlaceOf } from '../../session/teaching/open-workshop'
 import { hiddenReasonName, spoilersOf } from '../../session/teaching/spoilers'
 import type { ShellContainer } from './shell-state'
 
@@ -37,11 +38,11 @@ export function execLine({ pod, container }: ShellContainer): string {
 
 const openedShellsOf = perSession(() => ({ count: 0 }))
 
-/** After a reload, an exam's first shell continues in the directory and variables of the last one. */
+/** A workshop's shells, and an exam's first one after a reload, continue where the last one was. */
 function resumeQuery(session: Session): ApiRequest['query'] {
   const isFirst = ++openedShellsOf(session).count === 1
   const isExam = lessonTabStore(session.page).getState().examView === 'screen'
-  return isFirst && isExam ? { resume: 'true' } : {}
+  return (isFirst && isExam) || workshopPlaceOf(session.page) ? { resume: 'true' } : {}
 }
 
 function requestFor(
@@ -97,7 +98,9 @@ export class ShellConnection {
   }
 
   sendInput(text: string): void {
-    recordTerminalInput(this.#session)
+    // A workshop also types without a click, which mustn't count as the user's consent to downloads.
+    if (this.typist === 'user' || !workshopPlaceOf(this.#session.page))
+      recordTerminalInput(this.#session)
     const bytes = Array.from(this.#encoder.encode(text), (byte) => String.fromCharCode(byte))
     const isUserAtWorkstation = this.typist === 'user' && 'shell' in this.#shell
     const hiddenReason = isUserAtWorkstation && hiddenReasonName(spoilersOf(this.#session.page))

@@ -8,11 +8,16 @@ import { shellStore } from './shell-state'
 export interface ShellKeyboard {
   /** Whether the shell is starting or at its prompt, so that it runs no command. */
   readonly isIdle: boolean
+  readonly hasEnded: boolean
+  /** At a prompt, whether that is the prompt of a pod or a node. */
+  readonly isRemote: boolean
   readonly scriptStart?: { mark(): void }
   /** Resolves at the shell's prompt. False if the shell ended or the user pressed Ctrl+C. */
   waitForPrompt(): Promise<boolean>
   /** Replaces what the user has typed with `line`, and presses Enter. */
   typeLine(line: string): void
+  /** Puts `line` on the prompt for the user to edit, with the cursor after the character `end`. */
+  offerLine(line: string, end: number): void
   /** Presses Ctrl+C. */
   interrupt(): void
   /** Calls `listener` with the shell's raw output. Returns a function that unsubscribes. */

@@ -1,8 +1,9 @@
 // Presents dropped files, folders and the contents of archives as one set of files.
+
 import { type ArchiveFile, archiveName, scanArchive } from '../../../transfer/app/archive'
 import { checkArchiveSize, checkEntries } from '../../../transfer/app/limits'
 import { commonDirectory, isClutter } from '../../../transfer/app/paths'
-import type { NamedFile } from '../files/open-files'
+import type { NamedFile } from '../../session/owners/features'
 import type { Progress } from './opening'
 
 export interface FileSet {

@@ -13,17 +13,18 @@ import {
 } from '../../../transfer/app/left-out'
 import { OpenError } from '../../../transfer/app/limits'
 import { commonDirectory, isYamlOrJson } from '../../../transfer/app/paths'
+import { hasInstructions, isMarkdown } from '../../../workshops/format/files'
 import { formatCount } from '../../base/words'
 import { supports } from '../../session/capabilities'
+import type { NamedFile, WorkshopSource } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/owners/session'
 import { arrangementStore } from '../../session/view/arrangement-state'
 import { showManifest } from '../../session/view/panel-order'
-import { notify } from '../../session/view/ui-state'
+import { postNotice } from '../../session/view/ui-state'
 import { chartsStore } from '../chart/charts'
 import { openInEditor } from '../editor-commands'
 import { isBuildOrScript } from '../files/limits'
-import type { NamedFile } from '../files/open-files'
 import { hasUserContent, tabsStore } from '../tabs/tabs'
 import { type FileSet, isArchive, listFileSet } from './file-set'
 import type { Progress } from './opening'
@@ -41,16 +42,26 @@ export async function openApp(
 ): Promise<boolean> {
   const hasArchive = files.some(isArchive)
   const isLoose = !hasArchive && files.every(({ name }) => !name.includes('/'))
-  if (isLoose && (files.length === 1 || files.some(isBuildOrScript))) return false
+  const isPage = files.every(({ name }) => isMarkdown(name))
+  if (isLoose && !isPage && (files.length === 1 || files.some(isBuildOrScript))) return false
   const set = await listFileSet(files, progress)
-  return openFileSet(session, set, { progress, isLoose, needsApp: hasArchive })
+  return openFileSet(session, set, { progress, isLoose, needsApp: hasArchive, source: files })
 }
 
-/** Like `openApp`, for files that are already listed. `isLoose` means that they have no folder. */
+interface OpenOptions {
+  readonly progress: Progress
+  /** Whether the files have no folder. */
+  readonly isLoose?: boolean
+  readonly needsApp: boolean
+  /** Where to read the files again, if they are to open as a workshop. */
+  readonly source: WorkshopSource
+}
+
+/** Like `openApp`, for files that are already listed. Instructions without an app open as a workshop. */
 export async function openFileSet(
   session: Session,
   set: FileSet,
-  { progress, isLoose, needsApp }: { progress: Progress; isLoose?: boolean; needsApp: boolean },
+  { progress, isLoose, needsApp, source }: OpenOptions,
 ): Promise<boolean> {
   const { page } = session
   const { root, sizes } = set
@@ -58,9 +69,22 @@ export async function openFileSet(
   const listing = { root, sizes, classes }
   const candidates = findCandidates(root, [...sizes.keys()], classes)
   const [first] = candidates
+  // Each page of a repository is a download, so beside an app, its name has to do.
+  const isByName = first && set.skipped
+  const mayBeWorkshop =
+    supports(session, 'lessons') &&
+    (isByName ? [...sizes.keys()].some(isMarkdown) : await hasInstructions(set))
+  const openInstructions = mayBeWorkshop
+    ? () => void page.features.openWorkshop?.(source)
+    : undefined
+  if (!first && openInstructions) {
+    openInstructions()
+    return true
+  }
   if (!first && needsApp) throw new OpenError(describeMissingApp(listing))
   if (!first || (isLoose && candidates.every((one) => one.files.length === 1))) return false
-  const chosen = candidates.length > 1 ? await progress.ask({ root, candidates }) : first
+  const chosen =
+    candidates.length > 1 ? await progress.ask({ root, candidates, openInstructions }) : first
   checkChosen(listing, chosen)
   progress.begin('Copying the files…')
   const top = commonDirectory([`${root}/`, ...chosen.files])
@@ -72,7 +96,12 @@ export async function openFileSet(
   const text = `Opened ${formatCount(chosen.files.length, 'file')} in ${opened}.`
   const pointer = directory.files.find(({ data }) => isLfsPointer(data))
   const warning = pointer ? ` ${pointer.name} ${lfsReason}.` : describeLeftOut(leftOut)
-  notify(page, text + warning, pointer || leftOut[0]?.isMissed ? 'bad' : 'plain')
+  const action = openInstructions && { label: 'Open instructions', run: openInstructions }
+  postNotice(page, {
+    text: text + warning,
+    tone: pointer || leftOut[0]?.isMissed ? 'bad' : 'plain',
+    action,
+  })
   arrangementStore(page).getState().startPreview()
   showManifest(page)
   return true

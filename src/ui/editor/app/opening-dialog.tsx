@@ -1,4 +1,4 @@
-import { Files, Layers, ShipWheel } from 'lucide-react'
+import { BookOpen, Files, Layers, ShipWheel } from 'lucide-react'
 import { baseName } from '../../../transfer/app/paths'
 import { Button } from '../../base/controls/button'
 import { DialogFrame } from '../../base/controls/dialog-frame'
@@ -19,6 +19,14 @@ export default function OpeningDialog({ text, share, choice, cancel }: Opening) 
       onClose={cancel}
     >
       <div className="grid grid-cols-1 gap-3 text-sm" data-testid="opening">
+        {choice?.openInstructions && (
+          <div className="flex flex-wrap items-center justify-between gap-2 rounded-lg bg-accent-soft p-3">
+            Is this a course? Do its exercises beside a new cluster.
+            <Button variant="primary" icon={BookOpen} onClick={choice.openInstructions}>
+              Open instructions
+            </Button>
+          </div>
+        )}
         <p role="status" className="wrap-anywhere text-muted">
           {choice ? 'These files can be applied in several ways. Nothing is applied yet.' : text}
         </p>

@@ -6,6 +6,8 @@ export interface Choice {
   /** The directory to which the candidates' paths are shown as relative. */
   readonly root: string
   readonly candidates: readonly Candidate[]
+  /** Undefined unless the files may also be a workshop. */
+  readonly openInstructions?: (() => void) | undefined
   choose(candidate: Candidate): void
 }
 

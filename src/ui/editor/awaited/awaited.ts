@@ -8,6 +8,7 @@ import { lessonTabStore } from '../../session/teaching/lesson-tab'
 import { notify } from '../../session/view/ui-state'
 import { controllerNames, isScriptName } from '../controller/names'
 import { requestEditorAction } from '../editor-commands'
+import { freeTabName, isEarlierTab } from '../tabs/earlier-tabs'
 import { removeStoredTab, START_CURSOR, type Tab } from '../tabs/tab-storage'
 import { activeTab, findTab, hasUserContent, TABS_MAX, tabsStore } from '../tabs/tabs'
 import { hasLessonStart } from '../text/text-kind'
@@ -42,6 +43,7 @@ const areTabsFiles = (page: Page): boolean => lessonTabStore(page).getState().ex
  */
 export function showAwaited(page: Page, requested: AwaitedText): () => void {
   const text = { ...requested, isFile: requested.isFile && areTabsFiles(page) }
+  if (text.isFile) freeTabName(page, text.name, text.text)
   const tabs = tabsStore(page).getState()
   const existing = text.isFile ? tabs.tabs.find(({ name }) => name === text.name) : undefined
   if (!existing && tabs.tabs.length >= TABS_MAX) {
@@ -148,7 +150,11 @@ function discardClosed(page: Page): void {
 export function fileTabs(page: Page): readonly Tab[] {
   const { tabs } = tabsStore(page).getState()
   return tabs.filter(
-    ({ id, text }) => areTabsFiles(page) && !awaitedIn(page, id) && !hasLessonStart(text),
+    (tab) =>
+      areTabsFiles(page) &&
+      !awaitedIn(page, tab.id) &&
+      !hasLessonStart(tab.text) &&
+      !isEarlierTab(page, tab),
   )
 }
 
@@ -159,6 +165,7 @@ export function userFileTabs(page: Page): readonly Tab[] {
 export function writeFileTab(page: Page, name: string, text: string): void {
   const { awaited } = awaitedStore(page).getState()
   const isOpen = awaited.some((tab) => tab.isFile && tab.name === name)
+  freeTabName(page, name, text)
   if (!isOpen && areTabsFiles(page)) tabsStore(page).getState().write(name, text)
 }
 

@@ -6,8 +6,10 @@ import { isUp } from '../../session/engine/lab-store'
 import type { Session } from '../../session/owners/session'
 import { runStore } from '../../session/owners/stores'
 import { shareStructure } from '../../session/sources/structural-sharing'
+import { workshopPlaceOf } from '../../session/teaching/open-workshop'
 import { notify } from '../../session/view/ui-state'
 import { awaitedIn } from '../awaited/awaited'
+import { isEarlierTab } from '../tabs/earlier-tabs'
 import { activeTab, hasUserContent, isUnsaved, tabsStore } from '../tabs/tabs'
 
 const POLL_INTERVAL_MS = 300
@@ -51,7 +53,8 @@ export function watchCharts(session: Session): () => void {
       : charts.findLast(
           (one) => one.path === latest?.path || (one.app && !hasTab(one) && !hasUserContent(tab)),
         )
-    if (awaitedIn(page, tab.id)) return
+    // A workshop's charts open from its links.
+    if (awaitedIn(page, tab.id) || (workshopPlaceOf(page) && added?.path !== latest?.path)) return
     if (added || (!shown && !tab.chart)) chartsStore(page.run).setState({ section: 'files' })
     if (added) await openChartFile(session, charts, firstFileOf(added))
   }
@@ -95,7 +98,7 @@ export const hasChartFile = ({ charts = [] }: ChartsState, path: string): boolea
 export function saveChartTabs({ page, engine }: Session): Promise<unknown> | undefined {
   const { tabs, link } = tabsStore(page).getState()
   const writes = tabs
-    .filter((tab) => isUnsaved(tab) && !awaitedIn(page, tab.id))
+    .filter((tab) => isUnsaved(tab) && !awaitedIn(page, tab.id) && !isEarlierTab(page, tab))
     .filter(({ name }) => hasChartFile(chartsStore(page.run).getState(), name))
     .map(async ({ id, name: path, text, chart, app }) => {
       const [result] = await engine.lab.command([{ type: 'writeFile', path, text }]).catch(() => [])

@@ -53,7 +53,7 @@ export function DropZone({ openOthers }: { readonly openOthers: OpenOthers }) {
     <div className="pointer-events-none fixed inset-3 z-50 grid place-items-center rounded-2xl border-2 border-dashed border-accent">
       <span className="flex items-center gap-3 rounded-xl border border-accent bg-accent-soft px-5 py-4 text-sm text-accent shadow-lg">
         <FileDown size={20} aria-hidden />
-        Drop manifests, a folder, an archive, a lesson or results to open them
+        Drop manifests, a folder, an archive, a course, a lesson or results to open them
       </span>
     </div>
   )

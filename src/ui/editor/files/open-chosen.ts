@@ -1,11 +1,13 @@
 // Opens what the user dropped or picked: an app, or else each file in its own tab.
+
 import { supplyDroppedFile } from '../../session/downloads/prompts'
+import type { NamedFile } from '../../session/owners/features'
 import type { Session } from '../../session/owners/session'
 import { showManifest } from '../../session/view/panel-order'
 import { isArchive } from '../app/file-set'
 import { openApp } from '../app/open-app'
 import { withProgress } from '../app/progress'
-import { type NamedFile, openFiles } from './open-files'
+import { openFiles } from './open-files'
 import { filesOfEntries, toNamedFile } from './read-drop'
 
 /**

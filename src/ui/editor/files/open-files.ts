@@ -1,23 +1,13 @@
 import { composeAdvice, isComposeText } from '../../../transfer/app/compose'
 import { baseName } from '../../../transfer/app/paths'
 import { readHead, readTextFile } from '../../base/sharing/text-file'
+import type { NamedFile } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
 import { announce } from '../../session/view/announce'
 import { notify } from '../../session/view/ui-state'
 import { focusEditor } from '../editor-commands'
 import { TABS_MAX, tabsStore } from '../tabs/tabs'
 import { FILE_BYTES_MAX, FILES_MAX, MANIFEST_EXTENSIONS, readableFiles } from './limits'
-
-/**
- * The part of the browser's `File` that the editor needs. For a file in a dropped directory, `name`
- * is its relative path.
- */
-export interface NamedFile {
-  readonly name: string
-  readonly size: number
-  arrayBuffer(): Promise<ArrayBuffer>
-  slice(start: number, end: number): Pick<Blob, 'arrayBuffer'>
-}
 
 /** The result of opening one file. `reason` explains a failure, and is undefined on success. */
 interface OpenResult {

@@ -1,4 +1,5 @@
 // Opens the app in a GitHub repository, and offers its zip if a download fails.
+
 import {
   downloadsMax,
   GitHubError,
@@ -18,16 +19,28 @@ import { anySignal } from '../../base/any-signal'
 import { gitHubGet, repositoryRoutes } from '../../session/downloads/github-fetch'
 import { obtainConsent } from '../../session/downloads/page-download'
 import { ask } from '../../session/downloads/prompts'
+import type { WorkshopSource } from '../../session/owners/features'
 import type { Session } from '../../session/owners/session'
-import type { FileSet } from '../app/file-set'
-import { openApp, openFileSet } from '../app/open-app'
+import { type FileSet, listFileSet } from '../app/file-set'
+import { openFileSet } from '../app/open-app'
 import type { Progress } from '../app/opening'
 import { withProgress } from '../app/progress'
 
-export async function openRepository(
+export function openRepository(
   session: Session,
   repository: Repository,
   { isLinked = false } = {},
+): Promise<void> {
+  return readRepository(session, { ...repository, isLinked }, (set, progress, source) =>
+    openFileSet(session, set, { progress, needsApp: true, source }),
+  )
+}
+
+/** Asks for consent, and passes the repository's files, or those of its zip, to `open`. */
+export async function readRepository(
+  session: Session,
+  { isLinked, ...repository }: Repository & { readonly isLinked: boolean },
+  open: (set: FileSet, progress: Progress, source: WorkshopSource) => Promise<unknown>,
 ): Promise<void> {
   const { url, name, parts } = repository
   const request = { url, signal: session.ended, isLinked, isEntered: !isLinked }
@@ -40,7 +53,7 @@ export async function openRepository(
       listing = await listRepository(repository, gitHubGet(signal))
       const set = await narrowToFolder(fileSetOf(name, listing, progress), listing.folder)
       const skipped = unlikelyManifests(set.root, [...set.sizes.keys()])
-      await openFileSet(session, { ...set, skipped }, { progress, needsApp: true })
+      await open({ ...set, skipped }, progress, { url })
     } catch (error) {
       if (!(error instanceof GitHubError)) throw error
       const url = zipUrl(name, listing?.ref ?? parts[0]!)
@@ -51,8 +64,9 @@ export async function openRepository(
         { kind: 'file', url, reason: error.message + hint },
         signal,
       )
-      if (typeof zip !== 'boolean')
-        await openApp(session, [new File([zip as Blob], `${baseName(name)}.zip`)], progress)
+      if (typeof zip === 'boolean') return
+      const files = [new File([zip as Blob], `${baseName(name)}.zip`)]
+      await open(await listFileSet(files, progress), progress, files)
     }
   })
 }

@@ -1,18 +1,18 @@
 // Opens files by URL. Whatever they hold is only shown: a lesson or a run doesn't start.
 
-import { toByteArray } from '../../../std/bytes'
 import { decodeText } from '../../../std/decode-text'
-import { archiveEnding } from '../../../transfer/app/archive'
-import { OpenError, readBytesMax } from '../../../transfer/app/limits'
+import { OpenError } from '../../../transfer/app/limits'
 import { baseName, commonDirectory } from '../../../transfer/app/paths'
-import { downloadInPage, type PageDownload } from '../../session/downloads/page-download'
+import { isMarkdown } from '../../../workshops/format/files'
+import { percentDecoded } from '../../../workshops/format/links'
 import type { Session } from '../../session/owners/session'
 import { openApp } from '../app/open-app'
 import type { Progress } from '../app/opening'
 import { withProgress } from '../app/progress'
 import { openInEditor } from '../editor-commands'
+import { downloadFile } from './download-file'
 import { parseRepositoryUrl } from './github'
-import { FILE_BYTES_MAX, FILES_MAX } from './limits'
+import { FILES_MAX } from './limits'
 import { openRepository } from './open-repository'
 import { toNamedFile } from './read-drop'
 
@@ -20,14 +20,6 @@ import { toNamedFile } from './read-drop'
 export function parseOpenLink(hash: string): readonly string[] {
   const values = hash.slice('#open='.length).split('&open=')
   return values.map((value) => (value.includes('/') ? value : percentDecoded(value)))
-}
-
-function percentDecoded(text: string): string {
-  try {
-    return decodeURIComponent(text)
-  } catch {
-    return text
-  }
 }
 
 export async function openLink(session: Session, hash: string): Promise<void> {
@@ -42,7 +34,7 @@ export async function openLink(session: Session, hash: string): Promise<void> {
     const files: File[] = []
     for (const url of urls) {
       progress.begin(`Downloading ${url}…`)
-      const file = await download(session, { url, signal: progress.signal, isLinked: true })
+      const file = await downloadFile(session, { url, signal: progress.signal, isLinked: true })
       if (typeof file === 'string') throw new OpenError(urls.length > 1 ? `${url}: ${file}` : file)
       files.push(file)
     }
@@ -58,30 +50,13 @@ export async function openUrl(
 ): Promise<string | undefined> {
   const repository = parseRepositoryUrl(url)
   if (repository) return void openRepository(session, repository)
-  const file = await download(session, { url, signal, isEntered: true })
+  const file = await downloadFile(session, { url, signal, isEntered: true })
   if (signal.aborted) return undefined
   if (typeof file === 'string') return file
   void withProgress(session.page, baseName(file.name), (progress) =>
     openDownloads(session, [file], progress),
   )
   return undefined
-}
-
-/** Returns an error message on failure. A text file is named after its host and path. */
-async function download(session: Session, request: PageDownload): Promise<File | string> {
-  const url = request.url.includes('://') ? request.url : `https://${request.url}`
-  const result = await downloadInPage(session, { ...request, url, bytesMax: readBytesMax })
-  if ('reason' in result) return result.message
-  if (result.status !== 200) return `The server responded with ${result.status}. Check the URL.`
-  const { host, pathname } = new URL(url)
-  const name = percentDecoded(baseName(pathname)).replaceAll('/', '-') || 'untitled.yaml'
-  const ending = archiveEnding(result.body.slice(0, 512))
-  const content = [toByteArray(result.body)]
-  if (ending) return new File(content, name.replace(/(\.tar\.gz|\.zip|\.tar|\.tgz)?$/i, ending))
-  if (result.body.length > FILE_BYTES_MAX) {
-    return 'The file is too large for the editor. Use kubectl apply -f URL in the terminal.'
-  }
-  return new File(content, `${host}${pathname.replace(/\/+/g, '/').replace(/[^/]*$/, '')}${name}`)
 }
 
 async function openDownloads(
@@ -91,7 +66,8 @@ async function openDownloads(
 ): Promise<void> {
   const shared = commonDirectory(files.map(({ name }) => name))
   const named = files.map((file) => toNamedFile(file, file.name.slice(shared.length)))
-  if (await openApp(session, named, progress)) return
+  const isOnlyText = named.every(({ name }) => isMarkdown(name))
+  if (!isOnlyText && (await openApp(session, named, progress))) return
   for (const file of named) {
     const decoded = decodeText(await file.arrayBuffer())
     if ('reason' in decoded)

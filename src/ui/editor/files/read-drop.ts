@@ -1,6 +1,6 @@
 import { checkEntries } from '../../../transfer/app/limits'
+import type { NamedFile } from '../../session/owners/features'
 import type { Progress } from '../app/opening'
-import type { NamedFile } from './open-files'
 
 /** Bounds a loop of symbolic links. */
 const DEPTH_MAX = 32

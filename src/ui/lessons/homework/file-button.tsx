@@ -5,6 +5,7 @@ interface Props {
   readonly accept: string
   readonly testId: string
   readonly isMultiple?: boolean
+  readonly isFolder?: boolean
   readonly className?: string
   onFiles(files: readonly File[]): void
 }
@@ -23,6 +24,7 @@ export function FileButton(props: Props) {
         type="file"
         accept={accept}
         multiple={isMultiple}
+        {...(props.isFolder && { webkitdirectory: '' })}
         hidden
         data-testid={testId}
         onChange={({ target }) => {

@@ -88,6 +88,9 @@ export function LearnFileButtons() {
       >
         Open lesson…
       </FileButton>
+      <button type="button" className="btn" onClick={() => openDialog(page, 'workshop')}>
+        Open workshop…
+      </button>
       <WriteLessonButton />
       <RecordLessonButton />
       <SaveProgressButton />

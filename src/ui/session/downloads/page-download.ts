@@ -2,6 +2,7 @@
 
 import { cloneFromGitHub } from '../../../hosts/engine/download/clone'
 import { zipUrl } from '../../../hosts/engine/download/github'
+import { downloadOwnFile } from '../../../hosts/engine/download/own-files'
 import { type DownloadRoute, routeDownload } from '../../../hosts/engine/download/route'
 import { type CloneRequest, parseCloneUrl } from '../../../lab/host/clone'
 import { type DownloadResult, fetchLimitOf, tooLarge } from '../../../lab/host/download'
@@ -9,6 +10,7 @@ import { fromByteArray } from '../../../std/bytes'
 import { anySignal } from '../../base/any-signal'
 import type { Session } from '../owners/session'
 import { perPage } from '../owners/stores'
+import { workshopStore } from '../teaching/open-workshop'
 import { allowedSites, allowSite } from './allowed-sites'
 import { announcedMirrors, browserFetch } from './browser-fetch'
 import { consentStateOf } from './consent-state'
@@ -45,6 +47,9 @@ export async function downloadInPage(
   session: Session,
   request: PageDownload,
 ): Promise<DownloadResult> {
+  const { workshop } = workshopStore(session.page.run).getState()
+  const own = workshop && (await downloadOwnFile(workshop, request.url))
+  if (own) return own
   const download = { ...request, signal: anySignal([request.signal, session.ended]) }
   const route = routeDownload(download.url, announcedMirrors())
   if ('reason' in route) return route

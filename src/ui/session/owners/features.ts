@@ -11,7 +11,24 @@ export interface Features {
   loadAuthorTools?(): Promise<LessonAuthorTools>
   /** Opens the text of a run file, or reports why it can't. */
   openRunFile?(name: string, text: string): void
+  /** Opens a teacher's own course from its URL or its files, or reports why it can't. */
+  openWorkshop?(source: WorkshopSource): Promise<void>
 }
+
+/**
+ * The part of the browser's `File` that the page needs. For a file in a dropped directory, `name`
+ * is its relative path.
+ */
+export interface NamedFile {
+  readonly name: string
+  readonly size: number
+  arrayBuffer(): Promise<ArrayBuffer>
+  slice(start: number, end: number): Pick<Blob, 'arrayBuffer'>
+}
+
+export type WorkshopSource =
+  | readonly NamedFile[]
+  | { readonly url: string; readonly isLinked?: boolean }
 
 interface NamedText {
   readonly name: string
@@ -30,6 +47,8 @@ export interface Editor {
   files(): readonly (NamedText & { readonly chart?: string; readonly app?: string })[]
   /** Those of `files` that hold the user's own content: no empty tabs or unchanged examples. */
   userFiles(): readonly NamedText[]
+  /** Identifies each tab with its current text. */
+  tabVersions(): readonly string[]
   /** The files that were left out of the last opened app. */
   leftOutFiles(): readonly LeftOutFile[]
   writeFile(name: string, text: string): void

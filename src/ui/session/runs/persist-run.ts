@@ -6,6 +6,7 @@ import type { Run } from '../owners/run'
 import type { Session } from '../owners/session'
 import { pageStore, perRun } from '../owners/stores'
 import { shareStructure } from '../sources/structural-sharing'
+import { workshopStore } from '../teaching/open-workshop'
 import { spoilersOf } from '../teaching/spoilers'
 import { uiStore } from '../view/ui-state'
 import { setReliableInterval } from './reliable-interval'
@@ -111,6 +112,8 @@ class RunPersister {
     this.#last ??= await findRun(id, BACKGROUND_TIMEOUT_MS)
     const before = this.#last
     if (!isUp(lab.get())) return
+    // It is read first, so that it never counts a script whose input isn't stored.
+    const workshop = workshopStore(this.#run).getState().place
     const { inputs, time, traceHash, objects, state } = await client.lab.run(before?.inputs ?? 0)
     const outcome = shareStructure(this.#outcome, { objects, state })
     const { selection } = uiStore(this.#run).getState()
@@ -119,7 +122,8 @@ class RunPersister {
     const exerciseFrom = isExercise ? startEndedAt : undefined
     const isSame = before && inputs.length === 0 && before.time === time
     const isSameTask = before?.note === note && before?.exerciseFrom === exerciseFrom
-    if (isSame && isSameTask && before.selection === selection) return
+    if (isSame && isSameTask && before.selection === selection && before.workshop === workshop)
+      return
     const run: StoredRun = {
       id,
       ...THIS_BUILD,
@@ -130,6 +134,7 @@ class RunPersister {
       selection,
       note,
       exerciseFrom,
+      ...(workshop && { workshop }),
       savedAtMs: Date.now(),
       pieces: (before?.pieces ?? 0) + (inputs.length > 0 ? 1 : 0),
       inputs: (before?.inputs ?? 0) + inputs.length,

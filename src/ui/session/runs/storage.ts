@@ -1,4 +1,5 @@
 // Stores runs in IndexedDB. docs/develop/stored-formats.md describes the keys and records.
+
 import { createStore, delMany, get, getMany, keys, setMany, type UseStore } from 'idb-keyval'
 import type { KubeObject } from '../../../api/object'
 import type { Build } from '../../../lab/runs/build'
@@ -9,6 +10,7 @@ import { isEmbedded } from '../../base/modes/embedded'
 import { storageKey, storageName } from '../../base/saved-data'
 import type { Subject } from '../subject'
 import type { CopyRecord } from './copy-record'
+import type { WorkshopPlace } from './workshop-place'
 
 /**
  * A run's record in IndexedDB. Its inputs are stored under separate keys, one piece for each write
@@ -35,6 +37,7 @@ export interface StoredRun extends Build {
   readonly note?: string | undefined
   /** When the exercise began, in virtual microseconds. Undefined if the run isn't an exercise. */
   readonly exerciseFrom?: number | undefined
+  readonly workshop?: WorkshopPlace | undefined
 }
 
 /** A stored run with the name that the user gave it, if any. */
@@ -66,6 +69,7 @@ const objectsKey = (id: string) => `${id}/objects`
 const stateKey = (id: string) => `${id}/state`
 const captionsKey = (id: string) => `${id}/told`
 const copyKey = (id: string) => `${id}/copy`
+export const workshopKey = (id: string) => `workshop/${id}`
 const nameKey = (id: string) => `${id}/name`
 
 /** The data that changed since a run was last written. */
@@ -138,10 +142,13 @@ export async function allRuns(): Promise<readonly ListedRun[]> {
     .sort((a, b) => b.savedAtMs - a.savedAtMs)
 }
 
-export function deleteRun({ id, pieces }: StoredRun): Promise<void> {
+/** Also deletes the files of its workshop, unless another run needs them. */
+export async function deleteRun({ id, pieces, workshop }: StoredRun): Promise<void> {
   const pieceKeys = Array.from({ length: pieces }, (_, piece) => pieceKey(id, piece))
-  return delMany(
+  await delMany(
     [id, objectsKey(id), stateKey(id), captionsKey(id), copyKey(id), nameKey(id), ...pieceKeys],
     store(),
   )
+  if (workshop && !(await allRuns()).some((run) => run.workshop?.id === workshop.id))
+    await delMany([workshopKey(workshop.id)], store())
 }

@@ -5,12 +5,14 @@ import { openSession } from '../open-session'
 import type { Page } from '../owners/page'
 import { Run } from '../owners/run'
 import type { Session } from '../owners/session'
+import { workshopStore } from '../teaching/open-workshop'
 import { setExercise } from '../teaching/spoilers'
 import { storyStore } from '../teaching/story-state'
 import { restoreDirection } from '../view/direction-state'
 import { flushRun } from './persist-run'
 import type { RunStart } from './run-start'
 import { claimNewRunId, engineNameFor, withHistorySkipped } from './tab-run'
+import { restartedPlace } from './workshop-place'
 
 /** Starts a run's engine in the background. The caller closes the session, or passes it to `switchRun`. */
 export function openRunSession(page: Page, start: RunStart): Session {
@@ -36,8 +38,11 @@ export async function switchRun(run: Run, next: RunStart, opened?: Session): Pro
   showRun(next, opened ?? openRunSession(page, next))
 }
 
+/** An open workshop continues in the new cluster. */
 export async function restartRun(run: Run, spec: ClusterSpec): Promise<void> {
-  await switchRun(run, { spec: { ...spec, calls: true }, id: await claimNewRunId() })
+  const { place } = workshopStore(run).getState()
+  const workshop = place && { ...restartedPlace(place), earlierTabs: run.page.editor.tabVersions() }
+  await switchRun(run, { spec: { ...spec, calls: true }, workshop, id: await claimNewRunId() })
 }
 
 /** Restores only the final state of a recorded run. */

@@ -31,7 +31,7 @@ const UNNAMED_RUNS_MAX = 12
 
 export const ENGINE_VERSION = THIS_BUILD.engine
 
-const savedSpec = (): ClusterSpec => ({
+export const savedSpec = (): ClusterSpec => ({
   ...defaultSpec,
   ...(readSetting('spec') ?? newClusterDefaults),
   calls: true,
@@ -82,12 +82,12 @@ async function resumeTabRun(spec: ClusterSpec): Promise<RunStart> {
 async function loadRunStart(id: string, hasLock: boolean): Promise<RunStart | undefined> {
   const run = await findRun(id)
   if (!run) return undefined
-  const { selection, note, exerciseFrom } = run
+  const { selection, note, exerciseFrom, workshop } = run
   // A spec field that was added after the run was stored gets its default.
   const spec = { ...defaultSpec, ...run.spec }
   const [outcome, past, copy] = await Promise.all([outcomeOf(id), pastOf(run), copyRecordOf(id)])
   const speed = past && lastSpeedOf(past)
-  const start = { spec, past, speed, selection, outcome, note, exerciseFrom, copy }
+  const start = { spec, past, speed, selection, outcome, note, exerciseFrom, copy, workshop }
   // Continue the run under a new id, so that the stored original is never overwritten.
   if (!past) return withHistorySkipped({ ...start, id: await claimNewRunId() })
   if (run.engine !== ENGINE_VERSION)

@@ -47,6 +47,7 @@ export type Dialog =
   | 'share'
   | 'compare'
   | 'learn'
+  | 'workshop'
   | 'open-url'
   | 'export'
   | 'copy'

@@ -1,0 +1,67 @@
+// Reads a workshop's files with the editor's code for apps, and passes them to the reader.
+import { checkArchiveSize, OpenError } from '../../../transfer/app/limits'
+import { baseName } from '../../../transfer/app/paths'
+import { type Folder, isMarkdown, readFolder } from '../../../workshops/format/files'
+import { percentDecoded } from '../../../workshops/format/links'
+import { listFileSet } from '../../editor/app/file-set'
+import type { Progress } from '../../editor/app/opening'
+import { withProgress } from '../../editor/app/progress'
+import { downloadFile } from '../../editor/files/download-file'
+import { parseRepositoryUrl } from '../../editor/files/github'
+import { readRepository } from '../../editor/files/open-repository'
+import { exampleFiles } from '../../lessons/workshop/example'
+import { continueWorkshop, startWorkshop } from '../../lessons/workshop/start'
+import type { NamedFile, WorkshopSource } from '../../session/owners/features'
+import type { Page } from '../../session/owners/page'
+import { lessonTabStore } from '../../session/teaching/lesson-tab'
+import { notify } from '../../session/view/ui-state'
+
+export async function openWorkshop(page: Page, source: WorkshopSource): Promise<void> {
+  if (lessonTabStore(page).getState().examView === 'screen')
+    return notify(page, 'Finish the exam first. Then open the workshop.')
+  const { url: given, isLinked = false } = 'url' in source ? source : { url: undefined }
+  const url = given?.includes('/') ? given : given && percentDecoded(given)
+  const open = async (folder: Folder, progress: Progress) => {
+    progress.begin('Reading the files…')
+    const files = await readFolder(folder)
+    progress.signal.throwIfAborted()
+    // Files without a folder are listed in one that is named `app`.
+    await startWorkshop(page, folder.root === 'app' ? { ...files, name: 'workshop' } : files, {
+      url,
+    })
+  }
+  const continueStored = () => continueWorkshop(page, (place) => place.url === url)
+  if (url && !navigator.onLine && (await continueStored())) return
+  // A page on GitHub needs the files beside it.
+  const repository =
+    url && parseRepositoryUrl(isMarkdown(url) ? url.replace(/\/blob\/(.*)\/.*/, '/tree/$1') : url)
+  if (repository) return readRepository(page.shown, { ...repository, isLinked }, open)
+  await withProgress(page, 'the workshop', async (progress) => {
+    const { signal } = progress
+    const files =
+      'url' in source ? await filesAt(page, { url: url ?? '', isLinked, signal }) : source
+    if (typeof files !== 'string') return open(await listFileSet(files, progress), progress)
+    if (signal.aborted || !(await continueStored())) throw new OpenError(files)
+  })
+}
+
+interface Request {
+  readonly url: string
+  readonly isLinked: boolean
+  readonly signal: AbortSignal
+}
+
+/** Returns an error message on failure. A file of the page's own site needs no consent. */
+async function filesAt(page: Page, request: Request): Promise<readonly NamedFile[] | string> {
+  const { url, isLinked, signal } = request
+  if (url === 'example') return exampleFiles()
+  if (!/^workshops\/[^/\\?#]+\.zip$/.test(url)) {
+    const file = await downloadFile(page.shown, { ...request, isEntered: !isLinked })
+    return typeof file === 'string' ? file : [file]
+  }
+  const response = await fetch(url, { signal, cache: 'no-cache' }).catch(() => undefined)
+  if (!response) return "This site can't be reached. Check the network, and try again."
+  if (!response.ok) return `This site has no ${url}. Ask for a new link.`
+  checkArchiveSize(Number(response.headers.get('content-length')))
+  return [new File([await response.blob()], percentDecoded(baseName(url)))]
+}

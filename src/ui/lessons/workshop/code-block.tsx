@@ -1,0 +1,195 @@
+// biome-ignore-all lint/suspicious/noArrayIndexKey: a page's text never changes order
+import { Check, Copy, Hourglass, TriangleAlert, X } from 'lucide-react'
+import { type ReactNode, useState } from 'react'
+import { type Block, type Command, commandsOf } from '../../../workshops/format/workshop'
+import { Button } from '../../base/controls/button'
+import { IconButton } from '../../base/controls/icon-button'
+import { copyText } from '../../base/sharing/clipboard'
+import { notify } from '../../session/view/ui-state'
+import { InlineCode, Listing } from '../lesson-text'
+import { presentOf, readingStore, useReading } from './reading'
+import { SaveAs } from './save-as'
+import { standInsOf } from './stand-ins'
+import { oneLine, runCommand, typingStore } from './typing'
+
+/** A block with Run for each command, or with Save as if it is a file. */
+export function CodeBlock({ block }: { readonly block: Block }) {
+  const reading = useReading()
+  const { run } = reading
+  const { parts, text, file, isAnnotated } = block
+  const commands = commandsOf([block])
+  const copy = async () =>
+    notify(run.page, (await copyText(text)) ? 'Copied.' : 'Select the text to copy it.')
+  const runAll = () => {
+    for (const command of commands) runCommand(presentOf(run), command)
+  }
+  return (
+    <div className="lesson-block workshop-block" translate="no">
+      {file && <SaveAs name={file.name} text={text} />}
+      {parts.length === 0 && (
+        <div className="flex items-start">
+          <Sample text={text} />
+          <IconButton icon={Copy} label="Copy" onClick={copy} />
+        </div>
+      )}
+      {parts.map((part, index) =>
+        typeof part === 'string' ? (
+          <Sample key={index} text={part} isMuted />
+        ) : (
+          <CommandRow key={index} command={part} />
+        ),
+      )}
+      {isAnnotated &&
+        commands.length > 1 &&
+        commands.every(({ placeholders }) => placeholders.length === 0) && (
+          <Button className="m-1.5 ml-auto flex" onClick={runAll}>
+            Run all
+          </Button>
+        )}
+      <StandIns images={standInsOf(reading, block)} />
+    </div>
+  )
+}
+
+/** Text that doesn't run. It scrolls, because wrapping would break its columns and indentation. */
+function Sample({ text, isMuted }: { readonly text: string; readonly isMuted?: boolean }) {
+  const isComment = isMuted && !/^ *[^#\s]|\S {3}/m.test(text)
+  return (
+    <pre
+      className="lesson-listing workshop-sample"
+      data-muted={isMuted}
+      data-wraps={isComment}
+      tabIndex={isComment ? undefined : 0}
+    >
+      {text.replace(/^\n+/, '').trimEnd()}
+    </pre>
+  )
+}
+
+function CommandRow({ command }: { readonly command: Command }) {
+  const { text, placeholders } = command
+  // The prompt holds one line, so a longer command is edited here.
+  const [edited, setEdited] = useState(
+    placeholders.length > 0 && oneLine(text).includes('\n') ? text : undefined,
+  )
+  return (
+    <div data-testid="workshop-command">
+      <div className="flex items-start gap-1.5 pr-1.5">
+        {edited === undefined ? (
+          <Listing text={text} marks={placeholders} />
+        ) : (
+          <textarea
+            className="lesson-listing bg-surface"
+            aria-label="Command"
+            rows={text.split('\n').length}
+            spellCheck={false}
+            value={edited}
+            onChange={({ target }) => setEdited(target.value)}
+          />
+        )}
+        <RunButton command={command} edited={edited} />
+      </div>
+      {edited !== undefined && <Warning>Replace {placeholders.join(', ')} first.</Warning>}
+      <CommandNotes command={command} />
+    </div>
+  )
+}
+
+export function InlineCommand({ block }: { readonly block: Block }) {
+  const reading = useReading()
+  const [command] = commandsOf([block])
+  if (!command) return <InlineCode text={block.text} />
+  return (
+    <span data-testid="workshop-command">
+      <InlineCode text={command.text} /> <RunButton command={command} />
+      <CommandNotes command={command} />
+      <StandIns images={standInsOf(reading, block)} />
+    </span>
+  )
+}
+
+function RunButton({
+  command,
+  edited,
+}: {
+  readonly command: Command
+  readonly edited?: string | undefined
+}) {
+  const { run } = useReading()
+  const isQueued = typingStore.use(({ queued }) => queued.includes(command))
+  const after = typingStore.use(({ typedAfter }) => typedAfter.get(command))
+  const start = (edited ?? command.text).split(/[\n\t]/)[0]!
+  const code = readingStore.use(
+    ({ lines }) =>
+      lines.find(({ id, line }) => after !== undefined && id > after && line.startsWith(start))
+        ?.code,
+  )
+  const label = edited === undefined && command.placeholders.length > 0 ? 'Edit and run' : 'Run'
+  const [Icon, state, tone] = isQueued
+    ? [Hourglass, 'Queued', 'text-muted']
+    : code === 0
+      ? [Check, 'Succeeded', 'text-green']
+      : [X, `Exited with ${code}`, 'text-red']
+  return (
+    <span className="workshop-run">
+      <span className={`w-3.5 ${tone}`}>
+        {(isQueued || code !== undefined) && (
+          <Icon size={14} role="img" aria-label={state}>
+            <title>{state}</title>
+          </Icon>
+        )}
+      </span>
+      <Button
+        aria-label={`${label}: ${start}`}
+        onClick={({ detail: clickCount }) =>
+          clickCount < 2 && runCommand(presentOf(run), command, edited)
+        }
+      >
+        {label}
+      </Button>
+    </span>
+  )
+}
+
+/** Why the command won't work, and the choice while it waits for a busy terminal. */
+function CommandNotes({ command }: { readonly command: Command }) {
+  const gap = readingStore.use(({ gaps }) => gaps.get(command))
+  const choose = typingStore.use((state) =>
+    state.queued[0] === command ? state.choose : undefined,
+  )
+  return (
+    <>
+      {gap && <Warning>{gap}</Warning>}
+      {choose && (
+        <span className="workshop-note flex-wrap items-center" role="alert" ref={reveal}>
+          <span className="w-full">The terminal is busy, so this command waits.</span>
+          <Button variant="primary" onClick={() => choose('new')}>
+            Run in new terminal
+          </Button>
+          <Button onClick={() => choose('interrupt')}>Press Ctrl+C</Button>
+          <Button onClick={() => choose('cancel')}>Cancel</Button>
+        </span>
+      )}
+    </>
+  )
+}
+
+const reveal = (element: Element | null): void => void element?.scrollIntoView({ block: 'nearest' })
+
+function StandIns({ images }: { readonly images: readonly string[] }) {
+  if (images.length === 0) return null
+  return (
+    <Warning>
+      A stand-in runs in place of {images.join(', ')}. It won't behave like the real program.
+    </Warning>
+  )
+}
+
+export function Warning({ children }: { readonly children: ReactNode }) {
+  return (
+    <span className="workshop-note text-amber" translate="yes" data-testid="workshop-warning">
+      <TriangleAlert size={14} aria-hidden className="h-[1lh] shrink-0" />
+      <span className="min-w-0 whitespace-pre-line">{children}</span>
+    </span>
+  )
+}

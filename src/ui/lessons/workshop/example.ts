@@ -1,0 +1,9 @@
+const directory = '../../../workshops/example/'
+const texts = import.meta.glob<string>('../../../workshops/example/**', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+})
+
+export const exampleFiles = (): readonly File[] =>
+  Object.entries(texts).map(([path, text]) => new File([text], path.replace(directory, 'example/')))

@@ -1,0 +1,78 @@
+// Saves a page's blocks on the user's computer, and opens that computer's files in the editor.
+import { shellPath } from '../../../lab/lab'
+import { textOf } from '../../../std/bytes'
+import { joinPath } from '../../../std/go-path'
+import { shellStore } from '../../commands/shell/shell-state'
+import { syncedTabContents } from '../../commands/shell/synced-tab-contents'
+import type { Session } from '../../session/owners/session'
+import { notify } from '../../session/view/ui-state'
+import { directoryOf } from './typing'
+
+const homePrefix = /^(~|\/root|\/home\/user)(\/|$)/
+
+const tabOf = ({ page }: Session, path: string) =>
+  page.editor.files().find(({ name }) => name === path)
+
+/** Returns the text of a file's tab, or else of the file. Undefined if it is missing or no text. */
+export async function readFile(session: Session, path: string): Promise<string | undefined> {
+  const found = await session.engine.lab.inspect({ kind: 'fileText', path })
+  return tabOf(session, path)?.text ?? (found?.kind === 'fileText' ? found.text : undefined)
+}
+
+/** `path` is absolute, or begins at the home directory. */
+export async function openFile(session: Session, path: string): Promise<void> {
+  const { page } = session
+  const text = await readFile(session, path)
+  if (text === undefined)
+    return notify(page, `${path} was removed, or isn't a text for the editor.`, 'bad')
+  if (!tabOf(session, path)) showInTab(session, path, text)
+  if (tabOf(session, path)) page.editor.showFile(path)
+  else notify(page, `Too many tabs are open. Close one of them to open ${path}.`, 'bad')
+}
+
+function showInTab(session: Session, path: string, text: string): void {
+  syncedTabContents(session).set(path, text)
+  session.page.editor.writeFile(path, text)
+}
+
+/** Returns an error message on failure. */
+export async function saveFile(
+  session: Session,
+  path: string,
+  text: string,
+): Promise<string | undefined> {
+  const [result] = await session.engine.lab.command([{ type: 'writeFile', path, text }])
+  if (result?.ok && tabOf(session, path)) showInTab(session, path, text)
+  return result?.ok ? undefined : result?.error
+}
+
+/** Resolves a name as the next command will. `pageDirectory` applies until the terminal has gone there. */
+export async function resolveName(
+  session: Session,
+  name: string,
+  pageDirectory: string,
+): Promise<string> {
+  const isPending = directoryOf(session).pendingTabs.has(shellStore(session).getState().current)
+  const directory = /^[~/]/.test(name)
+    ? ''
+    : isPending
+      ? pageDirectory
+      : await askForDirectory(session)
+  return joinPath(directory, name).replace(homePrefix, '')
+}
+
+/** Asks a hidden shell that resumes the terminal's, because that one may be busy. */
+function askForDirectory({ engine }: Session): Promise<string> {
+  const query = { stdin: 'true', stdout: 'true', tty: 'true', resume: 'true' }
+  return new Promise((resolve) => {
+    let output = ''
+    const connection = engine.transport.connect(
+      { method: 'POST', path: shellPath, query },
+      (frame) => {
+        if (frame.type === 'bytes') output += frame.bytes
+        if (frame.type === 'done') resolve(textOf(/<(\/.*)>/.exec(output)?.[1] ?? ''))
+      },
+    )
+    connection.send({ type: 'bytes', channel: 0, bytes: 'echo "<$PWD>"; exit\n' })
+  })
+}

@@ -1,0 +1,172 @@
+import { type FormEvent, useEffect, useMemo, useState } from 'react'
+import { baseName } from '../../../transfer/app/paths'
+import { findScenarios } from '../../../workshops/format/scenario'
+import { servedMetaName, type WorkshopFiles } from '../../../workshops/format/workshop'
+import { Button } from '../../base/controls/button'
+import { DialogFrame } from '../../base/controls/dialog-frame'
+import { TextField } from '../../base/controls/fields'
+import { usePage } from '../../session/owners/contexts'
+import type { WorkshopSource } from '../../session/owners/features'
+import { allRuns } from '../../session/runs/storage'
+import type { WorkshopPlace } from '../../session/runs/workshop-place'
+import { openDialog } from '../../session/view/ui-state'
+import { FileButton } from '../homework/file-button'
+import { collectionStore, continueWorkshop, startWorkshop } from './start'
+
+/** Offers the ways to open a workshop, or the scenarios of the folder that was just opened. */
+export default function WorkshopDialog() {
+  const page = usePage()
+  const { source, url } = collectionStore.use()
+  useEffect(() => () => collectionStore(page).setState({}, true), [])
+  return (
+    <DialogFrame
+      title={source ? 'Choose a scenario' : 'Open a workshop'}
+      onClose={() => openDialog(page, undefined)}
+    >
+      <div className="grid grid-cols-1 gap-4 text-sm" data-testid="workshop-dialog">
+        {source ? <Scenarios source={source} url={url} /> : <Sources />}
+      </div>
+    </DialogFrame>
+  )
+}
+
+const keyOf = ({ id, scenario }: WorkshopPlace): string => `${id} ${scenario}`
+
+function Sources() {
+  const page = usePage()
+  const [url, setUrl] = useState('')
+  const [begun, setBegun] = useState<readonly WorkshopPlace[]>([])
+  useEffect(() => {
+    allRuns().then(
+      (runs) => setBegun(runs.flatMap(({ workshop }) => workshop ?? [])),
+      () => {},
+    )
+  }, [])
+  const open = (source: WorkshopSource) => {
+    openDialog(page, undefined)
+    void page.features.openWorkshop?.(source)
+  }
+  const openFiles = (files: readonly File[]) =>
+    open(files.map((file) => new File([file], file.webkitRelativePath || file.name)))
+  const submit = (event: FormEvent) => {
+    event.preventDefault()
+    open({ url: url.trim() })
+  }
+  const served =
+    document.querySelector<HTMLMetaElement>(`meta[name="${servedMetaName}"]`)?.content.split(' ') ??
+    []
+  const rows: Row[] = [
+    ...served.map((path) => ({
+      title: baseName(path).replace(/\.zip$/, ''),
+      detail: 'From this site',
+      run: () => open({ url: path }),
+    })),
+    ...begun
+      .filter((place) => place === begun.find((other) => keyOf(other) === keyOf(place)))
+      .map((place) => ({
+        title: place.title,
+        detail: `Continue on page ${place.page + 1}`,
+        async run() {
+          if (!(await continueWorkshop(page, (other) => keyOf(other) === keyOf(place))))
+            throw new Error('It is open in another tab. Continue there, or close that tab.')
+        },
+      })),
+    { title: 'Your first app', detail: 'An example', run: () => open({ url: 'example' }) },
+  ]
+  return (
+    <>
+      <p>
+        A workshop is your own course in Markdown, or a Killercoda scenario. It starts its own
+        cluster.
+      </p>
+      <Rows rows={rows} />
+      <div className="flex flex-wrap gap-2">
+        <FileButton
+          accept=".zip,.tar,.tgz,.gz,.md,.markdown"
+          testId="workshop-file-input"
+          onFiles={openFiles}
+        >
+          Open archive or page…
+        </FileButton>
+        <FileButton accept="" isFolder testId="workshop-folder-input" onFiles={openFiles}>
+          Open folder…
+        </FileButton>
+      </div>
+      <form className="grid grid-cols-[1fr_auto] items-end gap-2" onSubmit={submit}>
+        <TextField
+          label="URL"
+          hint="a GitHub repository or folder, or an archive"
+          value={url}
+          onChange={setUrl}
+        />
+        <Button type="submit" className="h-9 px-4" disabled={url.trim() === ''}>
+          Open
+        </Button>
+      </form>
+    </>
+  )
+}
+
+function Scenarios({
+  source,
+  url,
+}: {
+  readonly source: WorkshopFiles
+  readonly url: string | undefined
+}) {
+  const page = usePage()
+  const [filter, setFilter] = useState('')
+  const rows = useMemo(() => findScenarios(source), [source])
+    .filter((scenario) => scenario.toLowerCase().includes(filter.trim().toLowerCase()))
+    .map((scenario) => ({
+      title: scenario || source.name,
+      run: () => startWorkshop(page, source, { url, scenario }),
+    }))
+  return (
+    <>
+      <TextField
+        label="Filter"
+        hint="a part of the folder's name"
+        value={filter}
+        autoFocus
+        onChange={setFilter}
+      />
+      {rows.length > 0 ? <Rows rows={rows} /> : <p role="status">No scenario matches.</p>}
+    </>
+  )
+}
+
+interface Row {
+  readonly title: string
+  readonly detail?: string
+  /** The message of its error is shown below the list. */
+  run(): unknown
+}
+
+function Rows({ rows }: { readonly rows: readonly Row[] }) {
+  const [error, setError] = useState<Error>()
+  return (
+    <>
+      <ul className="max-h-[42vh] divide-y divide-line overflow-y-auto rounded-lg border border-line">
+        {rows.map(({ title, detail, run }, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: titles repeat, and a row has no state
+          <li key={index}>
+            <button
+              type="button"
+              className="flex w-full items-baseline justify-between gap-3 px-3 py-2 text-left -outline-offset-2 hover:bg-hover"
+              onClick={() => Promise.resolve(run()).catch(setError)}
+            >
+              <span className="font-medium wrap-anywhere">{title}</span>{' '}
+              <span className="shrink-0 text-xs text-muted">{detail}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+      {error && (
+        <p role="alert" className="tone-red rounded-lg p-2 wrap-anywhere">
+          {error.message}
+        </p>
+      )}
+    </>
+  )
+}

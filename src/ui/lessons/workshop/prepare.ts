@@ -1,0 +1,93 @@
+// Gets the cluster ready for the page that the user reads: its files, its scripts and its directory.
+import type { LabChannel } from '../../../lab/lab'
+import type { WorkingDirectory } from '../../../workshops/format/working-directory'
+import type { Workshop } from '../../../workshops/format/workshop'
+import { install, prepareDirectory } from '../../../workshops/play/install'
+import type { StartedLine } from '../../../workshops/play/lines'
+import { foregroundLine, scriptLine, startScript } from '../../../workshops/play/scripts'
+import { small } from '../../base/window-width'
+import type { Run } from '../../session/owners/run'
+import { perSession, runStore } from '../../session/owners/stores'
+import { flushRun } from '../../session/runs/persist-run'
+import type { WorkshopPlace } from '../../session/runs/workshop-place'
+import { workshopStore } from '../../session/teaching/open-workshop'
+import { setExercise, spoilersOf } from '../../session/teaching/spoilers'
+import { changeDirectory, enqueue, selectShell, typeUnasked } from './typing'
+
+/** How much of a script's time is skipped. After that, it goes on beside the user. */
+const skippedTime = '2m'
+
+export const preparationStore = runStore<{
+  readonly isBusy?: boolean
+  readonly error?: string | undefined
+}>(() => ({}))
+
+export function updatePlace(run: Run, changes: Partial<WorkshopPlace>): void {
+  workshopStore(run).setState(({ place }) => ({ place: place && { ...place, ...changes } }))
+}
+
+/** The page that a session prepared last. Undefined before its first. */
+const latestOf = perSession<{ page?: number }>(() => ({}))
+
+/** `directory` is undefined if the page has no code. Runs after what the user has already queued. */
+export function preparePage(run: Run, page: number, directory: WorkingDirectory | undefined): void {
+  const session = run.present
+  const { workshop } = workshopStore(run).getState()
+  const before = latestOf(session).page
+  if (!workshop || before === page) return
+  latestOf(session).page = page
+  void enqueue(session, async () => {
+    const { lab } = session.engine
+    preparationStore(run).setState({ isBusy: true })
+    await lab.whenReady()
+    const isNew = await once(run, 'files', async () => {
+      if (workshop.pages.some(({ verify }) => verify)) setExercise(run.page, 0)
+      preparationStore(run).setState({ error: await install(lab, workshop) })
+    })
+    await runScripts(run, workshop, page)
+    if (isNew && spoilersOf(run.page).isExercise) setExercise(run.page, await timeOf(lab))
+    if (before === undefined && !small.matches()) selectShell(session)
+    // After a reload, the first shell resumes the directory of the last one.
+    const target = directory ?? (isNew && { directory: '', links: new Map() })
+    const command =
+      (isNew || before !== undefined) && target && (await prepareDirectory(lab, workshop, target))
+    if (command) await changeDirectory(session, command)
+  }).then(() => preparationStore(run).setState({ isBusy: false }))
+}
+
+const timeOf = async (lab: LabChannel) => (await lab.state()).time
+
+/** Runs a part unless the run has it already. A part that the user has gone back before runs again. */
+async function once(run: Run, part: string, prepare: () => Promise<unknown>): Promise<boolean> {
+  const now = await timeOf(run.present.engine.lab)
+  const times = Object.entries(workshopStore(run).getState().place?.preparedAt ?? {})
+  const preparedAt = Object.fromEntries(times.filter(([, time]) => time <= now))
+  updatePlace(run, { preparedAt })
+  if (part in preparedAt) return false
+  await prepare()
+  updatePlace(run, { preparedAt: { ...preparedAt, [part]: now } })
+  await flushRun(run.page)
+  return true
+}
+
+/** Also runs the scripts of the pages that the user has jumped over, because later steps need them. */
+async function runScripts(run: Run, workshop: Workshop, current: number): Promise<void> {
+  const session = run.present
+  const { lab } = session.engine
+  const parts = [
+    { background: workshop.setup, foreground: undefined },
+    ...workshop.pages.slice(0, current + 1),
+  ]
+  for (const [index, { background, foreground }] of parts.entries()) {
+    if (!background && !foreground) continue
+    const isSkipped = index <= current
+    const started: StartedLine[] = []
+    await once(run, `scripts ${index}`, async () => {
+      for (const [number, path] of [background, isSkipped && foreground].entries())
+        if (path)
+          started.push(await startScript(lab, scriptLine(workshop, path), `${index}-${number}`))
+      if (foreground && !isSkipped) await typeUnasked(session, foregroundLine(workshop, foreground))
+    })
+    for (const script of started) await script.wait(skippedTime)
+  }
+}

@@ -1,0 +1,122 @@
+// Starts, continues and leaves the run of a workshop.
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import { get, set } from 'idb-keyval'
+import { baseName } from '../../../transfer/app/paths'
+import { readWorkshop, workshopSpec } from '../../../workshops/format/read-workshop'
+import { findScenarios } from '../../../workshops/format/scenario'
+import type { WorkshopFiles } from '../../../workshops/format/workshop'
+import type { Page } from '../../session/owners/page'
+import { pageStore, perPage } from '../../session/owners/stores'
+import { postponedRunStore } from '../../session/runs/postponed-run'
+import type { RunStart } from '../../session/runs/run-start'
+import {
+  allRuns,
+  BACKGROUND_TIMEOUT_MS,
+  setRunName,
+  store,
+  workshopKey,
+} from '../../session/runs/storage'
+import { switchRun } from '../../session/runs/switch-run'
+import { claimNewRunId, claimStoredRun, savedSpec } from '../../session/runs/tab-run'
+import type { WorkshopPlace } from '../../session/runs/workshop-place'
+import { workshopPlaceOf } from '../../session/teaching/open-workshop'
+import { notify, openDialog } from '../../session/view/ui-state'
+import { leaveLesson } from '../track-lesson'
+
+type Origin = Pick<WorkshopPlace, 'url' | 'scenario'>
+
+/** The folder with several scenarios among which the dialog lets the user choose. */
+export const collectionStore = pageStore<{ readonly source?: WorkshopFiles } & Origin>(() => ({}))
+
+/** The files that were opened last, so that a workshop also runs where storage is blocked. */
+const latestOf = perPage<{ id?: string; source?: WorkshopFiles }>(() => ({}))
+
+/** Undefined if they are no longer stored. */
+export async function loadFiles(page: Page, id: string): Promise<WorkshopFiles | undefined> {
+  const latest = latestOf(page)
+  return latest.id === id ? latest.source : get<WorkshopFiles>(workshopKey(id), store())
+}
+
+/** Starts a new run, unless a URL leads to a workshop that has one. Throws an `OpenError`. */
+export async function startWorkshop(
+  page: Page,
+  { name, files, warnings }: WorkshopFiles,
+  origin: Origin,
+): Promise<void> {
+  const source = { name, files, warnings }
+  const { url } = origin
+  const [scenario, other] =
+    origin.scenario === undefined ? findScenarios(source) : [origin.scenario]
+  if (other !== undefined) {
+    collectionStore(page).setState({ source, url })
+    return openDialog(page, 'workshop')
+  }
+  const workshop = readWorkshop(source, scenario)
+  const id = hashOf(source)
+  Object.assign(latestOf(page), { id, source })
+  set(workshopKey(id), source, store(BACKGROUND_TIMEOUT_MS)).catch(() =>
+    notify(page, "The browser couldn't store the workshop. Open it again after a reload.", 'bad'),
+  )
+  if (
+    url &&
+    (await continueWorkshop(page, (place) => place.id === id && place.scenario === scenario))
+  )
+    return
+  const { title, pages } = workshop
+  const first = Math.max(
+    0,
+    pages.findIndex(({ path }) => url && path === baseName(url)),
+  )
+  page.editor.closeStarter()
+  const place = {
+    id,
+    title,
+    scenario,
+    url,
+    earlierTabs: page.editor.tabVersions(),
+    page: first,
+    preparedAt: {},
+  }
+  const runId = await claimNewRunId()
+  // A course lasts for weeks, and only a run with a name is never pruned.
+  if (runId && scenario === undefined) setRunName(runId, title).catch(() => {})
+  await show(page, { spec: workshopSpec(workshop), id: runId, workshop: place })
+}
+
+/** Continues the latest run whose place matches. False if there is none, or another tab has it. */
+export async function continueWorkshop(
+  page: Page,
+  matches: (place: WorkshopPlace) => boolean,
+): Promise<boolean> {
+  const current = workshopPlaceOf(page)
+  if (current && matches(current)) {
+    openDialog(page, undefined)
+    return true
+  }
+  const stored = (await allRuns().catch(() => [])).find(
+    ({ workshop }) => workshop && matches(workshop),
+  )
+  const start = stored && (await claimStoredRun(stored.id))
+  if (start) await show(page, start)
+  return start !== undefined
+}
+
+async function show(page: Page, start: RunStart): Promise<void> {
+  openDialog(page, undefined)
+  leaveLesson(page)
+  await switchRun(page.run, start, postponedRunStore(page).getState().openFirstRun?.(start))
+}
+
+export async function exitWorkshop(page: Page): Promise<void> {
+  await switchRun(page.run, { spec: savedSpec(), id: await claimNewRunId() })
+  page.editor.restoreStarter()
+  notify(page, "The workshop's cluster is kept. Continue it from Learn.")
+}
+
+function hashOf({ name, files }: WorkshopFiles): string {
+  const hash = sha256.create()
+  for (const [path, content] of files)
+    hash.update(utf8ToBytes(`${name}/${path}\0${content.length}\0`)).update(content)
+  return bytesToHex(hash.digest()).slice(0, 32)
+}

@@ -1,0 +1,156 @@
+// Types a workshop's commands into the terminal, one after the other.
+import type { Command } from '../../../workshops/format/workshop'
+import { readLines } from '../../../workshops/play/lines'
+import { small } from '../../base/window-width'
+import { type ShellKeyboard, shellKeyboardsStore } from '../../commands/shell/shell-keyboard'
+import { shellStore } from '../../commands/shell/shell-state'
+import { recordTerminalInput } from '../../session/downloads/consent-state'
+import type { Session } from '../../session/owners/session'
+import { perSession, sessionStore } from '../../session/owners/stores'
+import { waitFor } from '../../session/sources/wait-for'
+import { raisePanel } from '../../session/view/panel-order'
+import { notify } from '../../session/view/ui-state'
+
+/** Most commands end sooner, so that the next one simply follows. */
+const BUSY_AFTER_MS = 1_200
+
+type BusyChoice = 'new' | 'interrupt' | 'cancel'
+
+interface TypingState {
+  /** The commands that wait for their turn. */
+  readonly queued: readonly Command[]
+  /** Set while the first of them waits for a busy terminal. */
+  readonly choose?: ((choice: BusyChoice) => void) | undefined
+  /** For each command that was typed, the id of the run's last line before it. */
+  readonly typedAfter: ReadonlyMap<Command, number>
+}
+
+export const typingStore = sessionStore<TypingState>(() => ({ queued: [], typedAfter: new Map() }))
+
+const queueOf = perSession(() => ({ last: Promise.resolve() }))
+/** The `cd` to the page's directory, and the shells that were too busy to get it yet. */
+export const directoryOf = perSession(() => ({ command: '', pendingTabs: new Set<number>() }))
+
+export function enqueue(session: Session, job: () => Promise<void>): Promise<void> {
+  const queue = queueOf(session)
+  queue.last = queue.last.then(job).catch((error) => {
+    if (!session.ended.aborted) notify(session.page, `The workshop couldn't go on. ${error}`, 'bad')
+  })
+  return queue.last
+}
+
+export function cancelQueued(session: Session): void {
+  typingStore(session).getState().choose?.('cancel')
+  typingStore(session).setState({ queued: [] })
+}
+
+/** Selects the current shell or a new one, and returns its tab. Only a phone's terminal stays hidden. */
+export function selectShell(session: Session, isNew = false): number {
+  const { tabs, current, showWithoutFocus, selectWithoutShowing } = shellStore(session).getState()
+  const select = small.matches() ? selectWithoutShowing : showWithoutFocus
+  const hasEnded = shellKeyboardsStore(session).getState()[current]?.hasEnded
+  const tab = select(isNew || hasEnded || tabs.length === 0 ? undefined : current)
+  const { pendingTabs } = directoryOf(session)
+  if (pendingTabs.has(current)) pendingTabs.add(tab)
+  return tab
+}
+
+async function keyboardOf(session: Session, tab: number): Promise<ShellKeyboard> {
+  const keyboards = shellKeyboardsStore(session)
+  const keyboard = await waitFor([keyboards], () => keyboards.getState()[tab], session.ended)
+  session.ended.throwIfAborted()
+  return keyboard!
+}
+
+/** Types the lines of one command, and doesn't wait for its end. */
+async function typeCommand(keyboard: ShellKeyboard, text: string): Promise<void> {
+  for (const line of text.split('\n')) {
+    if (!(await keyboard.waitForPrompt())) return
+    keyboard.typeLine(line)
+  }
+}
+
+async function enterDirectory(session: Session, tab: number): Promise<ShellKeyboard> {
+  const keyboard = await keyboardOf(session, tab)
+  const { command, pendingTabs } = directoryOf(session)
+  if (keyboard.isIdle && !keyboard.isRemote && pendingTabs.delete(tab)) {
+    await typeCommand(keyboard, command)
+    await keyboard.waitForPrompt()
+  }
+  return keyboard
+}
+
+/** Types `cd` into the current shell, and into each other one before its next command. */
+export async function changeDirectory(session: Session, command: string): Promise<void> {
+  const { tabs, current } = shellStore(session).getState()
+  const tab = tabs.length > 0 ? current : selectShell(session)
+  Object.assign(directoryOf(session), {
+    command,
+    pendingTabs: new Set([tab, ...tabs.map(({ id }) => id)]),
+  })
+  if (shellStore(session).getState().isOpen) await enterDirectory(session, tab)
+}
+
+/** Types a foreground script, in a new shell unless the current one is free. */
+export async function typeUnasked(session: Session, line: string): Promise<void> {
+  const { isIdle, isRemote } = await keyboardOf(session, selectShell(session))
+  const tab = shellStore(session)
+    .getState()
+    .showWithoutFocus(selectShell(session, !isIdle || isRemote))
+  await typeCommand(await keyboardOf(session, tab), line)
+}
+
+/** Queues a command, or the user's version of it. One line with placeholders waits on the prompt. */
+export function runCommand(session: Session, command: Command, edited?: string): void {
+  const store = typingStore(session)
+  const isQueued = () => store.getState().queued.includes(command)
+  if (isQueued()) return
+  recordTerminalInput(session)
+  store.setState(({ queued }) => ({ queued: [...queued, command] }))
+  void enqueue(session, async () => {
+    const tab = isQueued() ? await findFreeShell(session, command) : undefined
+    if (tab === undefined || !isQueued()) return
+    const keyboard = await enterDirectory(session, tab)
+    const { lastId } = await readLines(session.engine.lab)
+    const [placeholder] = edited === undefined ? command.placeholders : []
+    const line = oneLine(command.text)
+    if (placeholder) keyboard.offerLine(line, line.indexOf(placeholder) + placeholder.length)
+    else await typeCommand(keyboard, edited ?? command.text)
+    store.setState(({ queued, typedAfter }) => ({
+      queued: placeholder ? [] : queued.filter((other) => other !== command),
+      typedAfter: new Map(typedAfter).set(command, lastId),
+    }))
+  })
+}
+
+export const oneLine = (text: string): string => text.replace(/ *\\\n\s*/g, ' ')
+
+/** Resolves to the tab of a shell at its prompt. Undefined if the user cancels. */
+async function findFreeShell(session: Session, command: Command): Promise<number | undefined> {
+  const [shells, store] = [shellStore(session), typingStore(session)]
+  const { terminal } = command
+  if (terminal) shells.getState().showWithoutFocus(shells.getState().tabs[terminal - 1]?.id)
+  let choice: BusyChoice | boolean = command.interrupts ? 'interrupt' : false
+  while (choice !== 'cancel' && store.getState().queued.includes(command)) {
+    const tab = shells.getState().showWithoutFocus(selectShell(session, choice === 'new'))
+    raisePanel(session.page, 'terminal')
+    const keyboard = await keyboardOf(session, tab)
+    if (choice === 'interrupt' && !keyboard.isIdle) keyboard.interrupt()
+    let timer: ReturnType<typeof setTimeout> | undefined
+    choice = await new Promise<BusyChoice | boolean>((choose) => {
+      timer = setTimeout(
+        () =>
+          store.getState().queued.includes(command) ? store.setState({ choose }) : choose('cancel'),
+        BUSY_AFTER_MS,
+      )
+      void keyboard.waitForPrompt().then(choose)
+    })
+    clearTimeout(timer)
+    store.setState({ choose: undefined })
+    if (choice === true) return tab
+    // A machine that is off ends every new shell.
+    if (keyboard.hasEnded) break
+  }
+  store.setState({ queued: [] })
+  return undefined
+}

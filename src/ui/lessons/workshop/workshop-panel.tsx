@@ -1,0 +1,175 @@
+import '../lesson-panel.css'
+import './workshop.css'
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import type { LinesInspection } from '../../../lab/inspections/lines'
+import { OpenError } from '../../../transfer/app/limits'
+import { parsePage } from '../../../workshops/format/parse-page'
+import { readWorkshop } from '../../../workshops/format/read-workshop'
+import { commandsOf, type Workshop } from '../../../workshops/format/workshop'
+import { foreseeGaps } from '../../../workshops/play/foresee'
+import { Button } from '../../base/controls/button'
+import { UnshowablePage } from '../../base/html/limits'
+import { useInspection } from '../../session/engine/use-inspection'
+import { useRun } from '../../session/owners/contexts'
+import type { Run } from '../../session/owners/run'
+import { workshopStore } from '../../session/teaching/open-workshop'
+import { raisePanel } from '../../session/view/panel-order'
+import { Warning } from './code-block'
+import { Footer } from './footer'
+import { Header } from './header'
+import { renderPage } from './page-text'
+import { preparationStore, preparePage, updatePlace } from './prepare'
+import { ReadingContext, readingStore } from './reading'
+import { exitWorkshop, loadFiles } from './start'
+import { cancelQueued } from './typing'
+
+/** The Workshop tab: one page of a teacher's own course. */
+export default function WorkshopPanel({ isHidden }: { readonly isHidden: boolean }) {
+  const run = useRun((run) => run)
+  const workshop = workshopStore.use((state) => state.workshop)
+  const page = workshopStore.use(({ place }) => place?.page ?? 0)
+  const isRewind = useRun((run) => run.isRewind)
+  const [failure, setFailure] = useState<Error>()
+  useEffect(() => void load(run).catch(setFailure), [run])
+  return (
+    <section
+      className="lesson-panel"
+      aria-label="Workshop"
+      data-testid="workshop"
+      data-page={workshop && page + 1}
+      hidden={isHidden}
+    >
+      {workshop && (
+        <Reader
+          run={run}
+          workshop={workshop}
+          page={Math.min(page, workshop.pages.length - 1)}
+          isHidden={isHidden}
+        />
+      )}
+      {failure && (
+        <div className="grid justify-items-start gap-3 p-4" role="alert">
+          {failure.message}
+          <Button onClick={() => exitWorkshop(run.page)}>Exit workshop</Button>
+        </div>
+      )}
+      {/* An earlier moment would have to replay the run to respond. */}
+      {!isRewind && <LinesPoll run={run} />}
+    </section>
+  )
+}
+
+async function load(run: Run): Promise<void> {
+  const { place, workshop } = workshopStore(run).getState()
+  if (!place || workshop) return
+  raisePanel(run.page, 'lesson')
+  const source = await loadFiles(run.page, place.id)
+  if (!source)
+    throw new OpenError(
+      `This browser no longer has the pages of ${place.title}. Open it again from Learn.`,
+    )
+  workshopStore(run).setState({ workshop: readWorkshop(source, place.scenario) })
+}
+
+function LinesPoll({ run }: { readonly run: Run }) {
+  const lines = useInspection<LinesInspection>({ kind: 'lines', after: 0 })?.lines
+  useEffect(() => lines && readingStore(run).setState({ lines }), [run, lines])
+  return null
+}
+
+function readPage(workshop: Workshop, path: string) {
+  try {
+    const parsed = parsePage(workshop, path)
+    return { parsed, text: renderPage(parsed) }
+  } catch (error) {
+    if (!(error instanceof OpenError || error instanceof UnshowablePage)) throw error
+    return {
+      parsed: parsePage(workshop, ''),
+      text: <p className="lesson-problem">{error.message}</p>,
+    }
+  }
+}
+
+interface ReaderProps {
+  readonly run: Run
+  readonly workshop: Workshop
+  readonly page: number
+  readonly isHidden: boolean
+}
+
+function Reader({ run, workshop, page, isHidden }: ReaderProps) {
+  const { path, title } = workshop.pages[page]!
+  const body = useRef<HTMLElement>(null)
+  /** The latest place that the user chose. Undefined after a reload. */
+  const [target, setTarget] = useState<{ readonly anchor: string }>()
+  const reading = useMemo(() => {
+    const goTo = (next: number, anchor = '') => {
+      cancelQueued(run.present)
+      updatePlace(run, { page: next, scrollTop: 0 })
+      setTarget({ anchor })
+    }
+    return { run, workshop, path, goTo, ...readPage(workshop, path) }
+  }, [run, workshop, path])
+  const { parsed, text } = reading
+  const isBusy = preparationStore.use((state) => state.isBusy)
+  useEffect(
+    () => preparePage(run, page, parsed.blocks.size > 0 ? parsed : undefined),
+    [run, page, parsed],
+  )
+  useEffect(() => {
+    if (isBusy !== false) return
+    // The engine's `onFailure` reports why it doesn't respond.
+    foreseeGaps(run.present.engine.lab, commandsOf([...parsed.blocks.values()])).then(
+      (gaps) => readingStore(run).setState({ gaps }),
+      () => {},
+    )
+  }, [run, parsed, isBusy])
+  useEffect(() => void (!isHidden && restoreScroll(run, body.current!)), [run, isHidden])
+  useLayoutEffect(() => target && showAnchor(body.current!, target.anchor), [target])
+  const hasHeading = parsed.tree.children.slice(0, 3).some(({ type }) => type === 'heading')
+  return (
+    <ReadingContext value={reading}>
+      <Header page={page} />
+      <article
+        key={page}
+        ref={body}
+        className="lesson-body"
+        aria-label={title}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
+        tabIndex={0}
+        onScroll={({ currentTarget: { scrollTop } }) =>
+          !isHidden && updatePlace(run, { scrollTop })
+        }
+      >
+        {page === 0 && workshop.warnings.length > 0 && (
+          <Warning>{workshop.warnings.join('\n')}</Warning>
+        )}
+        <div className="lesson-text workshop-text">
+          {!hasHeading && <h2>{title}</h2>}
+          {text}
+        </div>
+      </article>
+      <Footer page={page} />
+    </ReadingContext>
+  )
+}
+
+async function restoreScroll(run: Run, body: HTMLElement): Promise<void> {
+  const { scrollTop = 0 } = workshopStore(run).getState().place ?? {}
+  await Promise.allSettled(
+    [...body.querySelectorAll('img')].map(async (picture) => picture.decode()),
+  )
+  body.scrollTop = scrollTop
+}
+
+/** Without such an anchor, it shows the top. */
+function showAnchor(body: HTMLElement, anchor: string): void {
+  const found = [...body.querySelectorAll<HTMLElement>('[data-anchor]')].find(
+    ({ dataset }) => dataset.anchor?.toLowerCase() === anchor.toLowerCase(),
+  )
+  const element = found ?? body
+  element.closest('details')?.setAttribute('open', '')
+  element.focus({ preventScroll: true })
+  body.scrollTop = 0
+  found?.scrollIntoView({ block: 'start' })
+}

@@ -1,0 +1,26 @@
+/** Where the user is in a workshop. It is stored with the run, and the workshop's files beside the runs. */
+export interface WorkshopPlace {
+  /** A hash of the workshop's files. */
+  readonly id: string
+  readonly title: string
+  /** The directory of a Killercoda scenario. Undefined for a course in Markdown. */
+  readonly scenario?: string | undefined
+  /** The URL of the link that opened it, so that the link also works offline. */
+  readonly url?: string | undefined
+  /** The editor's tabs from before the workshop, by `tabVersion`. They are no files until they change. */
+  readonly earlierTabs: readonly string[]
+  readonly page: number
+  readonly scrollTop?: number
+  /** The virtual time at which the `files` were copied, and at which each page's scripts began. */
+  readonly preparedAt: { readonly [part: string]: number }
+  /** The pages whose latest check passed. */
+  readonly passed?: readonly number[]
+}
+
+/** The place in a new cluster. A scenario's steps build on each other, so it begins again. */
+export const restartedPlace = (place: WorkshopPlace): WorkshopPlace => ({
+  ...place,
+  ...(place.scenario !== undefined && { page: 0, scrollTop: 0 }),
+  preparedAt: {},
+  passed: [],
+})

@@ -1,0 +1,2 @@
+preset: minikube
+setup: setup.sh

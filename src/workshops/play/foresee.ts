@@ -1,0 +1,33 @@
+import type { LabChannel } from '../../lab/lab'
+import { clusterTools } from '../format/first-words'
+import { callsIn, opensShell } from '../format/needs'
+import type { Command } from '../format/workshop'
+
+/** Returns why each of a page's commands won't work on the user's computer, where that is known. */
+export async function foreseeGaps(
+  lab: LabChannel,
+  commands: readonly Command[],
+): Promise<ReadonlyMap<Command, string>> {
+  const all = commands.map(({ text }) => text).join('\n')
+  const defined = [
+    ...all.matchAll(/\b(?:alias|function) ([\w-]+)|^([\w-]+) ?\(\)|\bapt(?:-get)? (.*)/gm),
+  ]
+  const ownNames = new Set(defined.flatMap((match) => match.slice(1).join('').split(' ')))
+  let isRemote = false
+  const calls = commands.flatMap((command) => {
+    const found = callsIn(command.text)
+    // A pod or a node has other programs.
+    if (/^(exit|logout)\b/.test(command.text) || clusterTools.has(found[0]?.[0] ?? ''))
+      isRemote = false
+    const local = isRemote ? [] : found.filter(([name = '']) => !ownNames.has(name))
+    isRemote ||= opensShell(command.text)
+    return local.map((words) => ({ command, words }))
+  })
+  const found = await lab.inspect({ kind: 'support', calls: calls.map(({ words }) => words) })
+  const gaps = found?.kind === 'support' ? found.gaps : []
+  return new Map(
+    calls
+      .flatMap(({ command }, index) => (gaps[index] ? [[command, gaps[index]] as const] : []))
+      .reverse(),
+  )
+}
