@@ -26,15 +26,21 @@ export function networkUrls({ address, port }: AddressInfo, interfaces: Interfac
   )
 }
 
-/** Creates a server for the page's files and the mirrors. */
+/** Creates a server for the page's files, the mirrors, and the archives of workshops. */
 export function createPageServer(
   dist: string,
   mirrors: readonly DownloadMirror[],
-  meta: Meta = {},
+  {
+    meta,
+    archives,
+  }: { readonly meta?: Meta; readonly archives?: ReadonlyMap<string, Buffer> } = {},
 ): Server {
   const files = pageWithMeta(dist, { ...mirrorMeta(mirrors), ...meta })
   return createServer((request, response) => {
-    if (mirrors.length > 0 && isForMirror(request))
+    const [, archive] =
+      [...(archives ?? [])].find(([name]) => request.url === encodeURI(`/${name}`)) ?? []
+    if (archive) response.writeHead(200, { 'content-type': 'application/zip' }).end(archive)
+    else if (mirrors.length > 0 && isForMirror(request))
       void handleMirrorRequest(mirrors, request, response)
     else files(request, response)
   })

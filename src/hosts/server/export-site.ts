@@ -1,8 +1,11 @@
 // `kubarium export DIR`: writes the page as a static site or a SCORM package. It never deletes a file.
+
 import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { CommandError, parseArguments, parseIntegerFlag, UsageError } from './command-line'
+import { withMeta } from './page-with-meta'
+import { packWorkshops, workshopFlag } from './served-workshops'
 
 /**
  * The file that lists the exported files, in `sha256sum` format. The next export may overwrite a
@@ -23,6 +26,7 @@ const checksumLine = (name: string, content: Buffer) =>
 /** Runs `kubarium export`. `cwd` is the directory in which the user ran the command. */
 export async function exportCommand(args: string[], dist: string, cwd: string): Promise<void> {
   const flags = {
+    ...workshopFlag,
     scorm: { type: 'string' },
     'no-solutions': { type: 'boolean' },
     'no-review': { type: 'boolean' },
@@ -38,6 +42,7 @@ export async function exportCommand(args: string[], dist: string, cwd: string): 
   const passMark =
     typeof mark === 'string' ? parseIntegerFlag('pass-mark', mark, 1, 100) : undefined
   if (typeof values.scorm === 'string') {
+    if (values.workshop) throw new UsageError("a workshop has no grades, so --scorm can't take it")
     const { scormPackage } = await import('./scorm-package')
     const options = { cwd, hidesSolutions, hidesReview, passMark }
     const [name, zip] = await scormPackage(readSite(dist), values.scorm, options)
@@ -52,9 +57,13 @@ export async function exportCommand(args: string[], dist: string, cwd: string): 
   if (hidesSolutions) throw new UsageError('--no-solutions needs --scorm LESSON')
   if (hidesReview) throw new UsageError('--no-review needs --scorm EXAM')
   if (passMark) throw new UsageError('--pass-mark needs --scorm EXAM')
-  const count = exportSite(dist, directory)
+  const workshops = await packWorkshops(values, cwd)
+  const site = new Map([...workshops.archives, ...readSite(dist)])
+  site.set('index.html', Buffer.from(withMeta(String(site.get('index.html')), workshops.meta)))
+  const count = exportSite(dist, directory, site)
   console.log(`Exported ${count} files to ${directory}`)
   console.log('  Upload them to any static host, at any path.')
+  workshops.printLinks('https://YOUR-SITE')
 }
 
 /**

@@ -23,13 +23,13 @@ const usage = `usage: ${startCommand} [--port 4173] [--open] [--mirror PREFIX=UR
          that start with PREFIX from URL
        ${startCommand} --host ADDRESS [--port 4173] [--open] [--mirror PREFIX=URL]…
          serve only the page, to a classroom network; 0.0.0.0 listens on all addresses
-       ${command('class')} [NAME] [--host 0.0.0.0] [--port 4173] [--new] [--mirror PREFIX=URL]…
+       ${command('class')} [NAME] [--host 0.0.0.0] [--port 4173] [--new] [--mirror PREFIX=URL]… [--workshop PATH]…
          serve the page with a relay for a live class; each NAME has its own links;
          --new starts a new class, and keeps the previous one under another name
        ${command('attach')} [--kubeconfig FILE] [--context NAME] [--namespace A,B] [--allow-writes] [--port 4174]
          show a real cluster in the page; read-only without --allow-writes
-       ${command('export')} DIR
-         write the page as a static site, for any web host
+       ${command('export')} DIR [--workshop PATH]…
+         write the page as a static site, for any web host; --workshop adds your own course
        ${command('export')} DIR --scorm LESSON [--no-solutions] [--no-review] [--pass-mark PERCENT]
          write a lesson or an exam as a SCORM 1.2 zip, for a learning platform
        ${command('serve')} [--port 8001] [--preset NAME] [--masters N] [--workers N] …

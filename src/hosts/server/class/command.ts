@@ -1,4 +1,5 @@
 // `kubarium class`: serves the page to a classroom network, with the relay beside it.
+
 import type { AddressInfo } from 'node:net'
 import os from 'node:os'
 import { JOIN_PATH } from '../../../class/messages'
@@ -6,6 +7,8 @@ import { classMetaName, teacherFragmentPrefix } from '../../../class/teacher-lin
 import { createPageServer, listenOnHost, networkUrls } from '../classroom'
 import { parseArguments, parsePortFlag } from '../command-line'
 import { mirrorFlag, parseDownloadPolicy } from '../download/flags'
+import { cwd } from '../invocation'
+import { packWorkshops, workshopFlag } from '../served-workshops'
 import { Admission, type RelayUrls } from './admission'
 import { loadCredentials, parseClassName } from './credentials'
 import { acceptSockets } from './sockets'
@@ -16,10 +19,15 @@ export async function serveClass(args: readonly string[], dist: string): Promise
     port: { type: 'string', default: '4173' },
     new: { type: 'boolean', default: false },
     ...mirrorFlag,
+    ...workshopFlag,
   })
   const name = parseClassName(positionals)
   const { mirrors } = parseDownloadPolicy(options)
-  const server = createPageServer(dist, mirrors, { [classMetaName]: 'on' })
+  const { archives, meta, printLinks } = await packWorkshops(options, cwd)
+  const server = createPageServer(dist, mirrors, {
+    archives,
+    meta: { ...meta, [classMetaName]: 'on' },
+  })
   server.prependListener('request', (request) => {
     // The students' address has no extension, because they may have to type it.
     if (request.url?.split('?')[0] === `/${JOIN_PATH}`) request.url = `/${JOIN_PATH}.html`
@@ -46,6 +54,7 @@ export async function serveClass(args: readonly string[], dist: string): Promise
   console.log(`Teacher: ${urls.localUrl}/${teacherFragmentPrefix}${credentials.secret}`)
   console.log(`Students: ${joinUrl(first)}`)
   for (const other of others) console.log(`  or ${joinUrl(other)}`)
+  printLinks(first)
   if (urls.networkUrls.length === 0) {
     console.log(
       'Other computers need a proxy to reach it. Or join a network, and leave out --host.',
