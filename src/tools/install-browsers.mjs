@@ -44,6 +44,9 @@ export const findChromium = () =>
 
 /** Installs Chromium if needed, and returns `findChromium()`. Throws unless it starts. */
 export async function ensureChromium() {
+  const [shell] = chromiumPackages
+  // CI has a time limit, so it gets the shell even beside a whole browser.
+  if (process.env.CI && !findOnPath(shell)) installDebianPackages([shell])
   for (const name of chromiumPackages) if (!findChromium()) installDebianPackages([name])
   const executablePath = findChromium()
   const { chromium } = await import('@playwright/test')
