@@ -1,14 +1,14 @@
 import type { WebResource } from '../../../lab/traffic/web-page'
 import { limitedCounter } from '../../base/html/limits'
 import { dataUrlOf, decodeBody } from './content-type'
-import { resolveWebUrl } from './web-url'
+import { absoluteWebUrl } from './web-url'
 
 // Every closing delimiter is optional, so that no match fails late and the scan stays linear.
 const cssTokens =
   /\/\*.*?(?:\*\/|$)|\\.|"[^"\\\n]*(?:\\.[^"\\\n]*)*"?|'[^'\\\n]*(?:\\.[^'\\\n]*)*'?|@import\s*(?:url\(\s*)?("[^"]*"?|'[^']*'?|[^);]*)\s*\)?([^;]*);?|url\(\s*("[^"]*"?|'[^']*'?|[^)]*)\s*\)?|(image-set\()/gis
 
 const unquote = (text: string) => text.trim().replace(/^["']|["']$/g, '')
-const keyOf = (reference: string, base?: string) => resolveWebUrl(reference, base)?.split('#')[0]
+const keyOf = (reference: string, base?: string) => absoluteWebUrl(reference, base)?.split('#')[0]
 
 /** Replaces one page's references to pictures and styles with their content. */
 export class Inliner {

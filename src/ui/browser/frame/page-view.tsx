@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { Navigation, WebPage } from '../../../lab/traffic/web-page'
 import { type FrameContent, frameDocument } from './frame-document'
 import { renderPage } from './render-page'
-import { resolveWebUrl } from './web-url'
+import { absoluteWebUrl } from './web-url'
 
 /**
  * Shows an untrusted page. The sanitizer, the frame's Content-Security-Policy and its sandbox each
@@ -29,7 +29,7 @@ export function PageView({
     const receive = ({ source, data }: MessageEvent) => {
       if (source !== frame.current?.contentWindow) return
       if (data?.shownUrl) setShownUrl(data.shownUrl)
-      const url = resolveWebUrl(data?.url)
+      const url = absoluteWebUrl(data?.url)
       if (url) onNavigate(typeof data.form === 'string' ? { url, form: data.form } : { url })
     }
     window.addEventListener('message', receive)

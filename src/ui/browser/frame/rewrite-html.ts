@@ -5,7 +5,7 @@ import { enforceWordLimit, limitedCounter } from '../../base/html/limits'
 import { type ParsedElement, parseHtml } from '../../base/html/parse-html'
 import { inertUrlPrefix } from './frame-document'
 import { Inliner } from './inliner'
-import { resolveWebUrl } from './web-url'
+import { absoluteWebUrl } from './web-url'
 
 type Attributes = Map<string, string>
 
@@ -26,7 +26,7 @@ const attributesOf = ({ attrs }: ParsedElement): Attributes =>
 export function rewriteHtml(html: string, { url, resources }: WebPage) {
   const { root, elements } = parseHtml(html)
   const bases = elements.filter(({ tagName }) => tagName === 'base').map(attributesOf)
-  const base = resolveWebUrl(bases.find((all) => all.has('href'))?.get('href') ?? '', url) ?? url
+  const base = absoluteWebUrl(bases.find((all) => all.has('href'))?.get('href') ?? '', url) ?? url
   const inliner = new Inliner(resources)
   const countAttributes = limitedCounter('attributes')
   const notes = new Set<string>()
@@ -110,7 +110,7 @@ function rewriteAttribute(
   const isAction = name === 'action' || name === 'formaction'
   if (isAction || (name === 'href' && /^(a|area)$/.test(tagName))) {
     inliner.countCharacters(base.length + url.length)
-    return inertUrlPrefix + (resolveWebUrl(value, isAction && !value ? url : base) ?? '')
+    return inertUrlPrefix + (absoluteWebUrl(value, isAction && !value ? url : base) ?? '')
   }
   if (name === 'href' && value.startsWith('#')) return value
   if (/^(src|href|background)$/.test(name)) return inliner.inlinePicture(value.trim(), base)
