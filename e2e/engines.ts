@@ -5,7 +5,7 @@ import { expect, test } from '@playwright/test'
 import { browsers, findExecutable, howToInstall } from '../src/testing/browsers/browsers'
 import { web } from '../src/testing/page/manifests'
 import { Tab } from './tab'
-import { browseUntrustedPages } from './untrusted-pages'
+import { browseUntrustedPages, readUntrustedWorkshop } from './untrusted-pages'
 
 const id = (testId: string, attributes = '') => `[data-testid="${testId}"]${attributes}`
 const worker = (attributes: string) => id('machine', `[data-name="worker-2"]${attributes}`)
@@ -71,6 +71,9 @@ async function walkThrough(tab: Tab, site: string): Promise<void> {
     await tab.click(id('lesson-run'))
     await tab.expect(id('lesson', '[data-phase="done"]'))
   })
+
+  await test.step('drop a workshop that tries the same as those pages', () =>
+    readUntrustedWorkshop(tab))
 
   await test.step('play a story', async () => {
     await tab.driver.goto(`${site}/player.html#lesson=story-worker`)

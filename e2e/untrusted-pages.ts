@@ -24,12 +24,14 @@ const scriptsAndLoads = (outside: string) => `<body onclick="${script}"><script>
 <style>@\\69mport "${outside}"; @font-face{font-family:f;src:url(${outside})}
 body{font-family:f;background:\\75rl(${outside})}</style>Text`
 
+const otherLoads = (outside: string) => `
+<meta http-equiv=refresh content="0;url=${outside}"><link rel=preconnect href=${outside}>
+<link rel=prefetch href=${outside}><iframe src=${outside}></iframe><embed src=${outside}>`
+
 function installCommand(outside: string): string {
   const files = {
     'cover.css': cover,
-    rest: `<link rel=stylesheet href=cover.css>${scriptsAndLoads(outside)}
-      <meta http-equiv=refresh content="0;url=${outside}"><link rel=preconnect href=${outside}>
-      <link rel=prefetch href=${outside}><iframe src=${outside}></iframe><embed src=${outside}>`,
+    rest: `<link rel=stylesheet href=cover.css>${scriptsAndLoads(outside)}${otherLoads(outside)}`,
     'link.html': `<a id=cover href=get.html target=_top ping=${outside}></a>`,
     'get.html': `<form action=post.html><input id=cover name=name>
       <a href="javascript:${script}">Run</a><button name=action value=go></button></form>`,
@@ -73,21 +75,60 @@ function addPolicy(content: string): void {
 /** Runs in the page. `Tab` fails on an uncaught error. */
 function reportScripts(): void {
   addEventListener('message', ({ data }) => {
-    if (data === 'ran') throw new Error("A script of the pod's page ran")
+    if (data === 'ran') throw new Error('A script of an untrusted page ran')
   })
 }
 
-/** Needs an open terminal, and nginx as the Deployment `pasted`. */
-export async function browseUntrustedPages(tab: Tab): Promise<void> {
+/** Fails if a script runs, or if the server at `outside` gets a connection. */
+async function expectIsolation(tab: Tab, act: (outside: string) => Promise<void>): Promise<void> {
   let connectionCount = 0
   const server = http.createServer((_, response) => response.end())
   server.on('connection', () => connectionCount++)
   await once(server.listen(0, '127.0.0.1'), 'listening')
-  const outside = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-  const expose = 'kubectl expose deploy pasted --name=site --type=NodePort'
   try {
-    const historyLength = await tab.call(() => history.length)
     await tab.call(reportScripts)
+    await act(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)
+    expect(connectionCount).toBe(0)
+  } finally {
+    server.close().closeAllConnections()
+  }
+}
+
+/** Runs in the page. */
+function dropPage(text: string): void {
+  const dataTransfer = { types: ['Files'], items: [], files: [new File([text], 'course.md')] }
+  dispatchEvent(Object.assign(new Event('drop'), { dataTransfer }))
+}
+
+export function readUntrustedWorkshop(tab: Tab): Promise<void> {
+  const text = '[data-testid="workshop"] article'
+  return expectIsolation(tab, async (outside) => {
+    const picture = `data:image/svg+xml;base64,${btoa(`<svg xmlns="http://www.w3.org/2000/svg" onload="${script}"><image href="${outside}"/></svg>`)}`
+    const controls = `<base href=${outside}><form action=${outside}><button>Send</button></form>
+<b style="background:url(${outside})" onclick="${script}"><a href="javascript:${script}">Click</a></b>`
+    const parts = [
+      '    kubectl get nodes',
+      controls,
+      `![](${picture})`,
+      otherLoads(outside),
+      scriptsAndLoads(outside),
+    ]
+    await tab.call(dropPage, parts.join('\n\n'))
+    await tab.click([`${text} b`, 'Click'])
+    await tab.expect(
+      `${text} :is(a, base, embed, form, iframe, link, meta, script, style, [style])`,
+      0,
+    )
+    await tab.click([`${text} button`, 'Run'])
+    await tab.expect([terminal, 'control-plane'])
+  })
+}
+
+/** Needs an open terminal, and nginx as the Deployment `pasted`. */
+export function browseUntrustedPages(tab: Tab): Promise<void> {
+  const expose = 'kubectl expose deploy pasted --name=site --type=NodePort'
+  return expectIsolation(tab, async (outside) => {
+    const historyLength = await tab.call(() => history.length)
     await enter(
       tab,
       `${expose}; ${installCommand(outside)}; u=$(minikube service site --url); xdg-open $u/link.html`,
@@ -107,9 +148,6 @@ export async function browseUntrustedPages(tab: Tab): Promise<void> {
     await enter(tab, 'xdg-open $u/link.html')
     await followLinksAndForms(tab)
     expect(await tab.call(() => history.length)).toBe(historyLength)
-    expect(connectionCount).toBe(0)
     await tab.click('[aria-label="Close browser"]')
-  } finally {
-    server.close().closeAllConnections()
-  }
+  })
 }

@@ -76,6 +76,7 @@
  * | `cluster-chip`, `share-menu`, `set-up`, `quorum` | the cluster's menu and Share; the form of New cluster, and its quorum line |
  * | `tables-toggle`, `presenter-toggle` | above the stage, only in a large cluster or with the tables open; in the top bar |
  * | `page-menu-toggle`, `page-menu` | the menu at the right end of the top bar; any open menu of a button, whose items have `data-entry` |
+ * | `workshop` | the reader: `data-page`, from 1; in it, `workshop-command`, `workshop-warning`, `workshop-setup`, `workshop-verdict` (`data-verdict`), `workshop-next`, `workshop-contents`, `workshop-menu` |
  * | `settings`, `forget` | the Settings dialog; clears all data saved in this browser |
  * | `runs`, `kept-run` | the Runs dialog, and each stored run in it |
  * | `rewind`, `comparison-with-present` | the bar shown during a rewind to an earlier moment; the dialog that lists each `change` (`data-verb`: `added`, `changed`, `gone`) since then |

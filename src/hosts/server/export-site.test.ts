@@ -134,3 +134,17 @@ it("lists an invalid lesson's problems, and writes no package", async () => {
   await expect(exportPackage('bad.md')).rejects.toThrow('bad.md:1: ')
   expect(fs.existsSync(inRoot('out'))).toBe(false)
 })
+
+it('adds a workshop, without Git or the target of a link that leaves its folder', async () => {
+  write('dist/index.html', '<head></head>')
+  for (const name of ['My course/README.md', 'My course/.git/config', 'private.txt'])
+    write(name, '# A')
+  fs.symlinkSync(inRoot('private.txt'), inRoot('My course/notes.txt'))
+  await exportCommand(['site', '--workshop', 'My course'], inRoot('dist'), root)
+  const archive = unzipSync(fs.readFileSync(inRoot('site/workshops/My-course.zip')))
+  expect(Object.keys(archive)).toEqual(['My-course/README.md'])
+  expect(read('site/index.html')).toContain('content="workshops/My-course.zip"')
+  await expect(
+    exportCommand(['other', '--workshop', 'dist'], inRoot('dist'), root),
+  ).rejects.toThrow('It has no Markdown file')
+})

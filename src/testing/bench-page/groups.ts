@@ -10,7 +10,7 @@ import { bytes, slowVisit } from './first-visit'
 import { type FrameTimes, moveView } from './frames'
 import { deploy, fillCluster, openPage, runCommands } from './open-page'
 import { typeAtTerminal } from './terminal'
-import { back, lessonLink } from './waits'
+import { back, lessonLink, workshopLink } from './waits'
 
 interface BenchContext {
   readonly browser: Browser
@@ -34,6 +34,7 @@ export const groups: {
   terminal,
   back,
   'lesson-link': lessonLink,
+  'workshop-link': workshopLink,
 }
 
 function measurement(name: string, value: number, unit: string): Measurement {

@@ -1,6 +1,10 @@
-// The waits that a class would notice: Back, and the start from a lesson link.
+// The waits that a class would notice: Back, and the start from the link of a lesson or a workshop.
+
+import { randomBytes } from 'node:crypto'
 import type { Page } from '@playwright/test'
+import { strToU8, zipSync } from 'fflate'
 import type { Measurement } from '../bench/measurement'
+import { web } from '../page/manifests'
 import { deploy, type OpenPageOptions, openBlankPage, openPage, runCommands } from './open-page'
 
 const milliseconds = (name: string, value: number) => ({
@@ -102,11 +106,16 @@ async function timePlainVisit(context: OpenPageOptions) {
   return times
 }
 
-async function timeLink(context: OpenPageOptions, address: string): Promise<number> {
+async function timeLink(
+  context: OpenPageOptions,
+  address: string,
+  archive?: Buffer,
+): Promise<number> {
   const page = await openBlankPage(context)
+  if (archive) await page.route('**/workshops/*.zip', (route) => route.fulfill({ body: archive }))
   await page.goto(`${context.origin}/${address}`, { waitUntil: 'commit' })
   await page.waitForFunction(() =>
-    document.querySelector('body:has([data-step]) [data-testid="machine"]'),
+    document.querySelector('body:has([data-step], .workshop-text) [data-testid="machine"]'),
   )
   const time = await now(page)
   await page.close()
@@ -140,5 +149,37 @@ export async function lessonLink(context: OpenPageOptions): Promise<Measurement[
         unit: '×',
       })),
     ]),
+  ]
+}
+
+/** A course of 500 files and 5 MB: each of 100 chapters has a page, a picture and three manifests. */
+function largeCourse(): Buffer {
+  const section =
+    'Apply [the manifest](a.yaml), and watch its pods.\n\n    kubectl apply -f a.yaml\n\n'
+  const manifest = strToU8(web(2, 'nginx:1.27'))
+  const chapters = Array.from({ length: 100 }, (_, number) => [
+    `course/${number}`,
+    {
+      'README.md': strToU8(`# Chapter\n\n![](a.png)\n\n${section.repeat(30)}`),
+      'a.png': randomBytes(50_000),
+      'a.yaml': manifest,
+      'b.yaml': manifest,
+      'c.yaml': manifest,
+    },
+  ])
+  return Buffer.from(zipSync(Object.fromEntries(chapters)))
+}
+
+export async function workshopLink(context: OpenPageOptions): Promise<Measurement[]> {
+  const archive = largeCourse()
+  const rounds: { readonly time: number; readonly ratio: number }[] = []
+  while (rounds.length < 3) {
+    const time = await timeLink(context, '#workshop=workshops/course.zip', archive)
+    rounds.push({ time, ratio: time / (await timeLink(context, links['lesson-link-cluster'])) })
+  }
+  const { time, ratio } = rounds.sort((a, b) => a.ratio - b.ratio)[1]!
+  return [
+    milliseconds('workshop-link', time),
+    { name: 'workshop-link-to-lesson-link', value: Math.round(100 * ratio) / 100, unit: '×' },
   ]
 }

@@ -61,16 +61,19 @@ export async function readFolder({ root, sizes, read }: Folder): Promise<Worksho
   }
 }
 
-/** Only this many pages are searched for a command, the nearest to the top first. */
-const searchedPagesMax = 20
-
-/** Whether a folder has a scenario, or a page with a command for a cluster. A lesson doesn't count. */
-export async function hasInstructions({ root, sizes, read }: Folder): Promise<boolean> {
+/**
+ * Whether a folder has a scenario, or a page with a command for a cluster. A lesson doesn't count.
+ * It reads up to `filesMax` files, the nearest to the top first.
+ */
+export async function hasInstructions(
+  { root, sizes, read }: Folder,
+  filesMax = 500,
+): Promise<boolean> {
   const paths = [...sizes.keys()]
     .filter((path) => isMarkdown(path) || /\/index\.json$/i.test(path))
     .filter((path) => !isIgnored(path, root) && sizes.get(path)! <= fileBytesMax)
     .sort((a, b) => a.split('/').length - b.split('/').length)
-    .slice(0, searchedPagesMax)
+    .slice(0, filesMax)
   const files = await read(paths)
   return paths
     .map((path) => readTextOrNone({ files }, path))

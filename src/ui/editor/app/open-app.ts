@@ -29,6 +29,9 @@ import { hasUserContent, tabsStore } from '../tabs/tabs'
 import { type FileSet, isArchive, listFileSet } from './file-set'
 import type { Progress } from './opening'
 
+/** How many pages of a repository without an app are searched for instructions. */
+const DOWNLOADED_PAGES_MAX = 20
+
 type Classes = ReadonlyMap<string, FileClass>
 
 /**
@@ -73,7 +76,9 @@ export async function openFileSet(
   const isByName = first && set.skipped
   const mayBeWorkshop =
     supports(session, 'lessons') &&
-    (isByName ? [...sizes.keys()].some(isMarkdown) : await hasInstructions(set))
+    (isByName
+      ? [...sizes.keys()].some(isMarkdown)
+      : await hasInstructions(set, set.skipped && DOWNLOADED_PAGES_MAX))
   const openInstructions = mayBeWorkshop
     ? () => void page.features.openWorkshop?.(source)
     : undefined

@@ -1,4 +1,5 @@
 // Gets the cluster ready for the page that the user reads: its files, its scripts and its directory.
+
 import type { LabChannel } from '../../../lab/lab'
 import type { WorkingDirectory } from '../../../workshops/format/working-directory'
 import type { Workshop } from '../../../workshops/format/workshop'
@@ -7,6 +8,7 @@ import type { StartedLine } from '../../../workshops/play/lines'
 import { foregroundLine, scriptLine, startScript } from '../../../workshops/play/scripts'
 import { small } from '../../base/window-width'
 import type { Run } from '../../session/owners/run'
+import type { Session } from '../../session/owners/session'
 import { perSession, runStore } from '../../session/owners/stores'
 import { flushRun } from '../../session/runs/persist-run'
 import type { WorkshopPlace } from '../../session/runs/workshop-place'
@@ -30,8 +32,12 @@ export function updatePlace(run: Run, changes: Partial<WorkshopPlace>): void {
 const latestOf = perSession<{ page?: number }>(() => ({}))
 
 /** `directory` is undefined if the page has no code. Runs after what the user has already queued. */
-export function preparePage(run: Run, page: number, directory: WorkingDirectory | undefined): void {
-  const session = run.present
+export function preparePage(
+  session: Session,
+  page: number,
+  directory: WorkingDirectory | undefined,
+): void {
+  const { run } = session.page
   const { workshop } = workshopStore(run).getState()
   const before = latestOf(session).page
   if (!workshop || before === page) return

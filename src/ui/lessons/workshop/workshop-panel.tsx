@@ -111,10 +111,11 @@ function Reader({ run, workshop, page, isHidden }: ReaderProps) {
     return { run, workshop, path, goTo, ...readPage(workshop, path) }
   }, [run, workshop, path])
   const { parsed, text } = reading
+  const present = useRun((run) => run.present)
   const isBusy = preparationStore.use((state) => state.isBusy)
   useEffect(
-    () => preparePage(run, page, parsed.blocks.size > 0 ? parsed : undefined),
-    [run, page, parsed],
+    () => preparePage(present, page, parsed.blocks.size > 0 ? parsed : undefined),
+    [present, page, parsed],
   )
   useEffect(() => {
     if (isBusy !== false) return

@@ -48,7 +48,11 @@ export async function downloadInPage(
   request: PageDownload,
 ): Promise<DownloadResult> {
   const { workshop } = workshopStore(session.page.run).getState()
-  const own = workshop && (await downloadOwnFile(workshop, request.url))
+  const own =
+    workshop &&
+    !request.isEntered &&
+    !request.isLinked &&
+    (await downloadOwnFile(workshop, request.url))
   if (own) return own
   const download = { ...request, signal: anySignal([request.signal, session.ended]) }
   const route = routeDownload(download.url, announcedMirrors())

@@ -1,0 +1,136 @@
+import { keys, setMany } from 'idb-keyval'
+import { expect, it } from 'vitest'
+import { renderPage, type TestPage } from '../../../testing/page/page'
+import { openPicked } from '../../editor/files/open-chosen'
+import { findTab } from '../../editor/tabs/tabs'
+import { consentStateOf } from '../../session/downloads/consent-state'
+import { store } from '../../session/runs/storage'
+import { deleteUnlockedRuns } from '../../session/runs/tab-run'
+import stored from './testdata/stored.json'
+
+const spec = { masters: 1, workers: 0 }
+const fence = (text: string, annotation = '') => `\n\`\`\`\n${text}\n\`\`\`${annotation}\n`
+const configMap = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: theirs}\n'
+
+function pick(page: TestPage, files: Record<string, string>): void {
+  void openPicked(
+    page.session,
+    Object.entries(files).map(([name, text]) => new File([text], name)),
+  )
+}
+
+const press = async (page: TestPage, name: string | RegExp) =>
+  page.click(await page.shows(() => page.within('workshop').role('button', name)))
+const prints = (page: TestPage, text: string | RegExp) =>
+  page.until(() => expect(page.text('terminal-screen')).toMatch(text), {
+    every: '1s',
+    within: '20s',
+  })
+
+it('runs the example, and continues it after a reload and after an exit', async () => {
+  const page = await renderPage({ spec, hash: '#workshop=example' })
+  await press(page, 'Next: Deploy a site')
+  await page.shows(() => expect(page.text('workshop-warning')).toContain('"minikube dashboard"'))
+  expect(consentStateOf(page.session).hasTyped).toBe(false)
+  await press(page, /^Run: kubectl apply/)
+  await prints(page, 'deployment.apps/web created')
+  await page.shows(() => page.within('workshop').role('img', 'Succeeded'))
+
+  await press(page, /--watch/)
+  await press(page, /^Edit and run/)
+  await press(page, 'Run in new terminal')
+  await prints(page, 'deploy $ kubectl delete pod <pod-name>')
+  expect(page.text('terminal-screen')).not.toContain('syntax error')
+
+  await press(page, 'Next: Change the site')
+  await press(page, 'Save as')
+  await press(page, 'Open in editor')
+  await page.write(configMap)
+  await press(page, 'Save as')
+  expect(page.text('workshop')).toContain(
+    '~/example/change/settings.yaml already has another text.',
+  )
+
+  await page.reload()
+  await press(page, /^Run: kubectl apply/)
+  await prints(page, 'configmap/theirs created')
+
+  await page.choose('workshop-menu', 'exit')
+  await page.shows(() => expect(page.has('workshop')).toBe(false))
+  void page.owner.features.openWorkshop?.({ url: 'example' })
+  await page.shows(() => page.get('workshop', { page: '3' }))
+  await page.untilReady('web-', 2)
+})
+
+it("runs a scenario's scripts once, checks its steps, and keeps the user's tab", async () => {
+  const page = await renderPage({ spec })
+  await page.write('# mine')
+  const steps = [
+    { text: '1.md', background: 'fail.sh', verify: '1.sh' },
+    { text: '1.md', verify: '2.sh' },
+  ]
+  const intro = { text: 'intro.md', background: 'back.sh', foreground: 'front.sh' }
+  const assets = { host01: [{ file: '*', target: '~/' }] }
+  pick(page, {
+    's/index.json': JSON.stringify({ details: { intro, steps, assets } }),
+    's/intro.md': '![own](a.png) ![remote](https://pictures.test/a.png)',
+    's/a.png': 'pixels',
+    's/assets/web.yaml': configMap,
+    's/back.sh': 'sleep 5; echo once >>/tmp/count',
+    's/front.sh': 'until [ -f /tmp/count ]; do sleep 1; done; echo "Set up"',
+    's/fail.sh': 'echo broken; exit 3',
+    's/1.md': fence('kubectl apply -f web.yaml\nwc -l /tmp/count', '{{exec}}'),
+    's/1.sh': 'kubectl get configmap theirs',
+    's/2.sh': 'python3 -V 2>/dev/null || exit 1',
+  })
+  await page.click(
+    await page.shows(() => page.within('narrator').role('button', 'Open instructions')),
+  )
+  await prints(page, 'Set up')
+  expect(page.has('exercise-bar')).toBe(true)
+  expect(page.within('workshop').role('img').getAttribute('src')).toMatch(/^data:image\/png/)
+  await press(page, 'Load pictures from pictures.test')
+  expect(page.within('workshop').roles('img')).toHaveLength(2)
+  expect(JSON.stringify(await page.session.engine.lab.run())).not.toContain('pixels')
+
+  await page.reload()
+  await press(page, 'Next: Step 1')
+  await page.shows(() => expect(page.text('workshop-setup')).toMatch(/failed with code 3.*broken/))
+  const check = async (verdict: string) => {
+    await press(page, 'Check')
+    await page.shows(() => page.get('workshop-verdict', { verdict }))
+  }
+  await check('failed')
+  await press(page, 'Run all')
+  await prints(page, '1 /tmp/count')
+  await check('passed')
+  await press(page, 'Next: Step 2')
+  await check('not-simulated')
+
+  await page.command({ type: 'writeFile', path: 'web.yaml', text: '# changed' })
+  await press(page, /^Run: wc/)
+  await page.shows(() => expect(findTab(page.owner, 'my-web.yaml')?.text).toBe('# mine'))
+})
+
+it('opens a workshop that version 1.1 stored, and deletes its files with its last run', async () => {
+  const page = await renderPage({ spec })
+  const { key, files, ...source } = stored.workshop
+  const contents = Object.entries(files).map(
+    ([path, text]) => [path, new TextEncoder().encode(text)] as const,
+  )
+  await setMany(
+    [...Object.entries(stored.run), [key, { ...source, files: new Map(contents) }]],
+    store(),
+  )
+  await page.click('learn')
+  await page.click(page.byText('Open workshop…'))
+  await page.click(await page.shows(() => page.byText('Continue on page 2')))
+  await page.untilReady('web-', 2)
+  await press(page, /^Run: kubectl apply/)
+  await prints(page, 'deployment.apps/web unchanged')
+
+  await page.choose('workshop-menu', 'exit')
+  await page.wait(2_000)
+  void deleteUnlockedRuns()
+  await page.shows(async () => expect(await keys(store())).not.toContain(key))
+})
