@@ -3,16 +3,22 @@ import { isComplete } from '../../userland/shell/language/source'
 import { clusterTools, programs, shellWords } from './first-words'
 import { findPlaceholders, maskPlaceholders } from './placeholders'
 import { continuationPrompt, prompt, withoutTypography } from './prompts'
+import { documentStart } from './shell-text'
 import type { Block } from './workshop'
 
 /** A longer command isn't recognized, because each of its lines parses it again. */
 const commandLinesMax = 1_000
 /** Prompts that are also a comment or a redirection, so they count only before a known program. */
-const weakPrompt = /^\s*(?:(?:PS )?(?:[A-Z]:\\[^>]*)?>|[%#]|\$(?=[a-z]+ ))\s*/
+const weakPrompt = /^\s*(?:(?:PS )?(?:[A-Z]:\\[^>]*)?>|[%#])\s*/
 const assignment = /^[A-Za-z_]\w*=/
-/** A table's row, a sentence, a field with its value, or a usage line. */
-const outputShape =
-  /^[^#"'|]*\S {3,}[^\s#\\-][^#"']*\S {2,}[^\s#\\-]|^[\w-]+ ([\w-]+: |[=:]|(is|are|was|has|controls|failed|not) )|^[\w-]+ {2,}[A-Z\d<]/
+/** Output can begin with a program's name too. */
+const outputShapes = Object.values({
+  row: /^[^#"'|]*\S {3,}[^\s#\\-][^#"']*\S {2,}[^\s#\\-]|^[\w-]+ {2,}[A-Z\d<]/,
+  field: /^[\w-]+ ([\w-]+: |[=:])/,
+  sentence: /^[\w-]+ (is|are|was|has|controls|failed|not) /,
+})
+/** Only this much of a line is compared with the shapes, which take cubic time. */
+const shapeLengthMax = 120
 const comment = /^\s*(#|\/\/|$)/
 
 interface Options {
@@ -27,11 +33,12 @@ export const firstWord = (line: string): string => /^\s*([^\s;|&<>]*)/.exec(line
 
 export function startsCommand(line: string): boolean {
   const word = firstWord(line)
-  if (outputShape.test(line.trim())) return false
-  if (clusterTools.has(word)) return line.trim() !== word
+  const head = line.trim().slice(0, shapeLengthMax)
+  if (outputShapes.some((shape) => shape.test(head))) return false
+  if (clusterTools.has(word)) return head !== word || /^kube(ctx|ns)$/.test(word)
   if (/^(for|while|until|if|case)$/.test(word)) return /[;[$]|\bin\b|\btrue\b/.test(line)
-  if (/^(\.|source|test|type|set|read|time|open|host|code|go)$/.test(word))
-    return line.trim() !== word
+  if (/^(\.|source|test|type|set|read|time|open|host|code|go|file)$/.test(word))
+    return head !== word
   if (/^(\W+|do|done|then|else|elif|fi|esac|true|false|return|local|let)$/.test(word)) return false
   return (
     programs.has(word) ||
@@ -41,16 +48,20 @@ export function startsCommand(line: string): boolean {
 }
 
 export function splitBlock(text: string, options: Options): Block['parts'] {
-  const lines = text.replace(/[^\P{Cc}\n\t]/gu, '').split('\n')
-  const ownPrompt = promptOf(lines, options)
+  const lines = text
+    .replace(/[^\P{Cc}\n\t]/gu, '')
+    .replace(/^\$(?=(docker|helm|kubectl|minikube) )/gm, '$ ')
+    .split('\n')
+  const { ownPrompt, allowsBare } = findPrompt(lines.map(withoutTypography), options)
   const parts: Block['parts'][number][] = []
   let isInOutput = false
   for (let index = 0; index < lines.length; ) {
     const raw = withoutTypography(lines[index]!)
-    const start = ownPrompt ? raw.replace(ownPrompt, '') : raw
-    const isStart = ownPrompt
-      ? start !== raw && (ownPrompt === prompt || startsCommand(start))
-      : isBareStart(start, isInOutput, options)
+    const start = raw.replace(ownPrompt, '')
+    const isStart =
+      start === raw
+        ? allowsBare && isBareStart(start, isInOutput, options)
+        : ownPrompt === prompt || startsCommand(start)
     if (!isStart || comment.test(start)) {
       const before = typeof parts.at(-1) === 'string' ? `${parts.pop()}\n` : ''
       parts.push(before + lines[index++])
@@ -59,24 +70,28 @@ export function splitBlock(text: string, options: Options): Block['parts'] {
     }
     const taken = takeCommand(start, lines.slice(index + 1, index + commandLinesMax))
     const command = taken.join('\n').trim()
-    const placeholders = findPlaceholders(command)
+    const placeholders = findPlaceholders(command, options.isAnnotated)
     parts.push({ text: command, line: options.line + index, placeholders })
     index += taken.length
-    isInOutput = /\b(env|printenv|ls)\b/.test(command) && taken.length === 1 && !options.hasShellTag
+    const listsNames = /\b(env|printenv|ls)\b/.test(command) && taken.length === 1
+    isInOutput = start !== raw || (listsNames && !options.hasShellTag)
   }
   if (parts.every((part) => typeof part === 'string')) return []
   return parts.filter((part) => typeof part !== 'string' || part.trim() !== '')
 }
 
-/** Undefined if the block's commands have no prompts. */
-function promptOf(lines: readonly string[], { isAnnotated }: Options): RegExp | undefined {
-  const first = lines.findIndex((line) => prompt.test(withoutTypography(line)))
-  const bare = lines.findIndex(startsCommand)
-  if (first >= 0 && !lines.slice(0, first).some((line) => line.includes('<<'))) return prompt
-  const weak = lines.some(
-    (line) => weakPrompt.test(line) && clusterTools.has(firstWord(line.replace(weakPrompt, ''))),
-  )
-  return weak && bare < 0 && !isAnnotated ? weakPrompt : undefined
+/** A block that begins without a prompt may go on at the prompt of a pod. */
+function findPrompt(lines: readonly string[], { isAnnotated }: Options) {
+  const first = lines.findIndex((line) => prompt.test(line))
+  const bare = lines.findIndex((line) => !prompt.test(line) && startsCommand(line))
+  if (first >= 0) return { ownPrompt: prompt, allowsBare: bare >= 0 && bare < first }
+  const isWeak =
+    bare < 0 &&
+    !isAnnotated &&
+    lines.some(
+      (line) => weakPrompt.test(line) && clusterTools.has(firstWord(line.replace(weakPrompt, ''))),
+    )
+  return { ownPrompt: isWeak ? weakPrompt : prompt, allowsBare: !isWeak }
 }
 
 function isBareStart(line: string, isInOutput: boolean, options: Options): boolean {
@@ -99,7 +114,7 @@ function takeCommand(first: string, rest: readonly string[]): readonly string[] 
     // A here-document ends only at a line with one word, so the others need no parsing.
     const mayEnd = !isInDocument || !/^ |: /.test(taken.at(-1)!)
     if (mayEnd && isComplete(`${maskPlaceholders(taken.join('\n'))}\n`)) break
-    isInDocument = /<<-? *["'\\]?\w/.test(first)
+    isInDocument = documentStart.test(first)
     const own = line.startsWith(indent) ? line.slice(indent.length) : line
     const next = hasPrompts ? own.replace(continuationPrompt, '') : own
     taken.push(isInDocument ? next.replaceAll('\u00a0', ' ') : trimEscape(withoutTypography(next)))

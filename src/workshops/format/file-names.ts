@@ -15,33 +15,19 @@ export interface FoundBlock extends Block {
 
 const fileName =
   /(?<![\w./~:-])(?:[\w.~/-]{0,200}\w\.[a-z]{2,10}|[\w./-]{0,200}Dockerfile)(?![\w/-]|\.\w)/g
-/** The languages of files, each with its names' ending. */
-const endings = new Map(
-  Object.entries({
-    conf: 'conf',
-    css: 'css',
-    env: 'env',
-    go: 'go',
-    golang: 'go',
-    html: 'html',
-    ini: 'ini',
-    java: 'java',
-    javascript: 'js',
-    js: 'js',
-    json: 'json',
-    nginx: 'conf',
-    php: 'php',
-    properties: 'properties',
-    py: 'py',
-    python: 'py',
-    sql: 'sql',
-    toml: 'toml',
-    yaml: 'ya?ml',
-    yml: 'ya?ml',
-  }),
+const endings = new Set(
+  'conf css env go html ini java js json php properties py sql toml yaml'.split(' '),
 )
-const elision = /^[\s#-]*(\.{3,}|…|[[(<] ?(\.{3}|snip) ?[\])>]).*$/m
+/** The fences' languages that differ from their files' ending. */
+const aliases = new Map(
+  Object.entries({ golang: 'go', javascript: 'js', nginx: 'conf', python: 'py', yml: 'yaml' }),
+)
+/** YAML files that need no `kind`. */
+const otherYaml = /(^|[/-])(values|Chart|compose)[^/]*$/
+const manifestsInRowMax = 10
+const elision = /^[ \t#-]*(\.{3,}|…|[[(<] ?(\.{3}|snip) ?[\])>]).*$/m
 
+const endingFor = (word: string): string => aliases.get(word.toLowerCase()) ?? word.toLowerCase()
 const firstLineOf = (text: string): string =>
   text.split('\n').find((line) => !/^\s*(#|---|$)/.test(line)) ?? ''
 const isDockerfile = (text: string): boolean => /^(FROM|ARG) /.test(firstLineOf(text))
@@ -54,50 +40,86 @@ export function isFileText(text: string, language: string): boolean {
   if (text.startsWith('#!') || isDockerfile(text)) return true
   if (prompt.test(first) || startsCommand(first) || /^[>%] /.test(first)) return false
   return (
-    endings.has(language.toLowerCase()) ||
+    endings.has(endingFor(language)) ||
     /^\s*(- )?[a-z][\w.-]*:( |$)|^\s*[{[<]|^\s*\.{3}/.test(first)
   )
 }
 
-/** Undefined for commands, output and a fragment of a file. */
-export function suggestFile(
+type Place = WorkingDirectory & Pick<WorkshopFiles, 'files'>
+
+/** Returns each block's file. Undefined for commands, output and a fragment of a file. */
+export function suggestFiles(
   blocks: readonly FoundBlock[],
-  index: number,
-  { directory, links, files }: WorkingDirectory & Pick<WorkshopFiles, 'files'>,
-): SuggestedFile | undefined {
-  const { text, parts, info, lead } = blocks[index]!
-  const ending = endingOf(text, info)
-  if (parts.length > 0 || !ending || elision.test(text)) return undefined
-  const namesIn = (source = '') =>
-    (source.match(fileName) ?? []).filter((name) => new RegExp(`${ending}$`).test(name))
-  const commandsAt = (from: number, to: number) =>
-    commandsOf(blocks.slice(Math.max(0, from), to)).map((one) => one.text)
-  const exists = (name: string) => files.has(joinPath(directory, name)) || links.has(name)
-  const nextFile = blocks.findIndex((other, at) => at > index && isManifest(other.text))
-  const following = commandsAt(index + 1, nextFile < 0 ? index + 3 : Math.min(nextFile, index + 3))
-  const used = following.filter((command) => !/>|https?:/.test(command)).flatMap(namesIn)
-  const previous = commandsAt(index - 1, index).at(-1) ?? ''
+  { directory, links, files }: Place,
+): readonly (SuggestedFile | undefined)[] {
+  const texts = new Map<string, string>()
+  return blocks.map(({ text, parts, info }, index) => {
+    const ending = parts.length === 0 && !isFragment(text) && endingOf(text, info)
+    if (!ending) return undefined
+    const { stated = '', name = usualName(text) } = findName(blocks, index, ending)
+    const isWhole = isManifest(text) || otherYaml.test(stated) || stated.includes('kustomization')
+    if (ending === 'yaml' && !isWhole) return undefined
+    const [, own = 'manifest'] = /\bname: *["']?(\w[\w.-]*)/.exec(text) ?? []
+    if (!name) return isManifest(text) ? { name: `${own}.yaml`, origin: 'made-up' } : undefined
+    // A file that the page shows again with other content is one that the student changes.
+    const isChanged = (texts.get(name) ?? text) !== text
+    texts.set(name, text)
+    const exists = files.has(joinPath(directory, name)) || links.has(name)
+    const isPrinted = /^cat [^<>]*$/.test(commandsIn(blocks, index - 1, index).at(-1) ?? '')
+    return { name, origin: (exists && !isChanged) || isPrinted ? 'shown' : 'text' }
+  })
+}
+
+const commandsIn = (blocks: readonly FoundBlock[], from: number, to: number): readonly string[] =>
+  commandsOf(blocks.slice(Math.max(0, from), to)).map(({ text }) => text)
+
+/** An excerpt, or an object as the API server returns it. */
+const isFragment = (text: string): boolean =>
+  elision.test(text) ||
+  /^ +(uid|resourceVersion): /m.test(text) ||
+  (isDockerfile(text) && !/^FROM .*\n\s*\S/m.test(text))
+
+function usualName(text: string): string | undefined {
+  if (isDockerfile(text)) return 'Dockerfile'
+  return text.startsWith('package main') && text.includes('func main(') ? 'main.go' : undefined
+}
+
+/** `stated` is the name in the block's title or in the text before it. A command may add its directory. */
+function findName(blocks: readonly FoundBlock[], index: number, ending: string) {
+  const { text, info, lead } = blocks[index]!
+  const fits = (name: string) =>
+    (name.includes('Dockerfile') ? 'Dockerfile' : endingFor(name.split('.').at(-1)!)) === ending &&
+    !(otherYaml.test(name) && isManifest(text))
+  const namesIn = (source = '') => (source.match(fileName) ?? []).filter(fits)
+  const isManifestAt = (at: number) => blocks[at]?.parts.length === 0 && isManifest(blocks[at].text)
+  // Several manifests in a row are applied in the same order.
+  let [first, end] = [index, index + 1]
+  while (isManifestAt(first - 1) && index - first < manifestsInRowMax) first--
+  while (isManifestAt(end) && end - index < manifestsInRowMax) end++
+  const following = commandsIn(blocks, end, end + 2)
+  const written = following.filter((command) => />|https?:/.test(command)).flatMap(namesIn)
+  const used = [...new Set(following.flatMap(namesIn))].filter((name) => !written.includes(name))
+  const previous = commandsIn(blocks, index - 1, index).at(-1) ?? ''
   const stated =
     namesIn(info.replace(':', ' '))[0] ??
-    namesIn(/^(#|\/\/|<!--).*/.exec(text)?.[0])[0] ??
+    namesIn(/^(#!.*\n|---\n)?(#|\/\/|<!--).*/.exec(text)?.[0])[0] ??
     namesIn(lead.at(-1)).at(-1) ??
     namesIn(/^(sudo )?(vim?|nano|code|touch) .*/.exec(previous)?.[0])[0] ??
     lead.flatMap(namesIn).findLast((name) => used.includes(name))
-  const name = used.find((one) => baseName(one) === baseName(stated ?? '')) ?? stated ?? used[0]
-  const isWhole =
-    ending !== '\\.ya?ml' || isManifest(text) || /values|kustomization|Chart/.test(stated ?? '')
-  if (!isWhole || /^ +(uid|resourceVersion): /m.test(text)) return undefined
-  if (name) return { name, origin: exists(name) || previous.startsWith('cat ') ? 'shown' : 'text' }
-  if (isDockerfile(text))
-    return { name: 'Dockerfile', origin: exists('Dockerfile') ? 'shown' : 'text' }
-  const [, own = 'manifest'] = /\bname: *["']?(\w[\w.-]*)/.exec(text) ?? []
-  return isManifest(text) ? { name: `${own}.yaml`, origin: 'made-up' } : undefined
+  if (stated)
+    return { stated, name: used.find((one) => baseName(one) === baseName(stated)) ?? stated }
+  const position = used.length >= end - first ? index - first : index + 1 - end
+  // The last paragraph before another file is about that file.
+  const next = blocks[index + 1]
+  const after = next?.parts.length || next?.lead[1] ? next.lead[0] : undefined
+  return { name: used[position] ?? namesIn(after)[0] }
 }
 
-/** Returns the pattern for the end of the file's name. Undefined if the block's kind is unknown. */
+/** Undefined if the block's kind is unknown. */
 function endingOf(text: string, info: string): string | undefined {
-  if (isDockerfile(text)) return 'Dockerfile(\\.\\w+)?'
-  const language = isManifest(text) ? 'yaml' : info.toLowerCase().split(/[ :{]/)[0]!
-  const ending = /^#!.*sh\b/.test(text) ? 'sh' : endings.get(language)
-  return ending && `\\.${ending}`
+  if (isDockerfile(text)) return 'Dockerfile'
+  if (/^#!.*sh\b/.test(text)) return 'sh'
+  if (isManifest(text)) return 'yaml'
+  const ending = endingFor(info.split(/[ :{]/)[0]!)
+  return endings.has(ending) ? ending : undefined
 }

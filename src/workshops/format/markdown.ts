@@ -67,6 +67,8 @@ function repairFences(source: readonly string[]) {
     if (!open) {
       const followsTag = /^\s*<.*>\s*$/.test(prepared.at(-1) ?? '')
       if (followsTag && (marker || /^\s*[`#*-]/.test(line)) && !line.includes('-->')) add('')
+      // An annotation marks a closing fence, so its author forgot the opening one.
+      if (marker && rest.startsWith('{{')) continue
       if (marker) open = { marker, index: prepared.length }
       add(generatorTag.test(line) ? '' : withPortLinks(line))
     } else if (marker?.startsWith(open.marker) && /^\s*(\{\{.*\}\})?\s*$/.test(rest)) {

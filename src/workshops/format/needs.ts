@@ -1,36 +1,59 @@
 // What a block needs from the simulation, as far as its text shows.
 import { isStandIn } from '../../lab/calls/stand-in-images'
 import { shellWords } from './first-words'
+import { maskPlaceholders } from './placeholders'
+import { unquotedText } from './shell-text'
 
+/** The words before a program's name, with their options and numbers. */
 const wrappers = /^(sudo|time|watch|do|then|else|if|until|while|!|nohup|xargs|\w+=.*|-.*|[\d.]+)$/
+const shell = /^(\S*\/)?(a|ba|da|z)?sh$/
+
+/** Returns the words of each simple command, from its program on. */
+function simpleCommands(command: string): readonly (readonly string[])[] {
+  return unquotedText(maskPlaceholders(command))
+    .split(/[|;\n]|&&|\$\((?!\()/)
+    .map((part) => part.trim().split(/\s+/))
+    .flatMap((words) => {
+      const start = words.findIndex((word, at) => !wrappers.test(word) && words[at - 1] !== '-u')
+      return start < 0 ? [] : [words.slice(start)]
+    })
+}
 
 /** Whether a command leaves the terminal in a shell of a pod or a node. */
-export const opensShell = (command: string): boolean =>
-  /^(minikube )?ssh( +-\w +\S+)*( +[\w@.-]+)?$| (exec|run|debug|attach) .*(?<= )(-it|-ti|-t|--tty)\b/.test(
-    command,
-  ) && !/ -- +(?!\S*sh\s*$)/.test(command)
+export function opensShell(command: string): boolean {
+  const text = unquotedText(maskPlaceholders(command))
+    .replace(/\$\([^()]*\)/g, 'x')
+    .replace(/\s+/g, ' ')
+    .trim()
+  if (/^(minikube )?ssh( --?\w+[ =]\S+)*( \w[\w@.-]*)?$/.test(text)) return true
+  const [options = '', program] = text.split(' -- ')
+  if (!/ (-it|-ti|-t|--tty)\b/.test(options) || / -d /.test(options)) return false
+  if (!/ (exec|run|debug|attach) /.test(options)) return false
+  // Without a program, the image's own runs, which is a shell wherever a terminal is of use.
+  if (program === undefined && !options.includes(' exec ')) return true
+  return shell.test(text.split(' ').at(-1)!)
+}
 
 /** Whether a command runs until the user ends it. */
-export const keepsRunning = (command: string): boolean =>
-  /^(sudo )?(watch|while (true|:|sleep))\b|^minikube tunnel|^(kubectl|k) .*(?<= )(port-forward|proxy(?= |$)|-w\b|--watch)|\b(logs|tail) (.* )?(-f|--follow)\b/.test(
-    command,
-  ) && !/[^&]&\s*($|[\w#])/.test(command)
-
-/** Returns the first two words of each program in a command, outside its quotes and here-documents. */
-export function callsIn(command: string): readonly (readonly string[])[] {
-  const code = command
-    .replace(/\\\n/g, ' ')
-    .replace(/(<<.*)\n[\s\S]*/, '$1')
-    .replace(/'[^']*'|"(?:\\.|[^"\\])*"|<[^\s<>][^<>]*>|\\./g, "''")
-    .replace(/(^|\s)#.*/g, '')
-  return code.split(/[|;\n]|&&|\$\((?!\()/).flatMap((part) => {
-    const words = part.trim().split(/\s+/)
-    const [name = '', second = ''] = words.slice(words.findIndex((word) => !wrappers.test(word)))
-    return /^[a-z][\w-]*$/.test(name) && !shellWords.has(name) && !wrappers.test(name)
-      ? [[name, second]]
-      : []
+export function keepsRunning(command: string): boolean {
+  const text = unquotedText(command)
+  if (/[^&]&\s*($|[a-z])|\b(break|head)\b|^timeout /i.test(text)) return false
+  if (/^(sudo )?(watch|while (true|:|sleep))[ ;\n]/.test(text)) return true
+  return simpleCommands(command).some((words) => {
+    const has = (...some: string[]) => some.some((word) => words.includes(word))
+    if (has('run', 'create', '--help', '-h')) return false
+    if (has('logs', 'tail', 'journalctl')) return has('-f', '--follow')
+    if (!has('kubectl', 'k')) return words[0] === 'minikube' && has('tunnel')
+    if (has('get', 'events')) return has('-w', '--watch', '--watch-only')
+    return has('port-forward') || words[1] === 'proxy'
   })
 }
+
+/** Returns the first two words of each program in a command, outside its quotes and here-documents. */
+export const callsIn = (command: string): readonly (readonly string[])[] =>
+  simpleCommands(command)
+    .map(([name = '', second = '']) => [name, second])
+    .filter(([name = '']) => /^[a-z][\w-]+$|^k$/.test(name) && !shellWords.has(name))
 
 /** Returns the images of a command or a manifest whose programs Kubarium doesn't have. */
 export function standInsIn(text: string): readonly string[] {

@@ -2,7 +2,7 @@ import type { Code, InlineCode, Nodes, Parents, Root } from 'mdast'
 import { toString as textIn } from 'mdast-util-to-string'
 import { descendants, lineOf } from '../../lessons/format/markdown'
 import { firstWord, splitBlock, startsCommand } from './commands'
-import { type FoundBlock, isFileText, suggestFile } from './file-names'
+import { type FoundBlock, isFileText, suggestFiles } from './file-names'
 import { readText } from './files'
 import { linkedFiles } from './links'
 import { parseMarkdown } from './markdown'
@@ -16,6 +16,8 @@ export interface ParsedPage extends WorkingDirectory {
 }
 
 const annotationPattern = /\{\{ *((?:exec|execute|copy|open|interrupt)\b[^}]*)?\}\}/
+/** In a task such as "Command: `sleep 1000`", the command is a container's. */
+const containerCommand = /^(sh|bash) -c|\bsleep \d|^tail -f|^echo [^|>]*$/
 const shellTag = /^(bash|console|sh|shell(-?session|script)?|terminal|zsh)$/i
 
 /** Throws an `OpenError` if the page isn't text, or is beyond a limit. */
@@ -43,9 +45,10 @@ export function parsePage(workshop: Workshop, path: string): ParsedPage {
   const all = [...found.values()]
   const linked = linkedFiles(workshop, path, text)
   const place = findWorkingDirectory(workshop, { path, linked, commands: commandsOf(all) })
+  const files = suggestFiles(all, { ...place, files: workshop.files })
   const blocks = [...found].map(([node, { lead, info, ...block }], index): [Nodes, Block] => [
     node,
-    { ...block, file: suggestFile(all, index, { ...place, files: workshop.files }) },
+    { ...block, file: files[index] },
   ])
   return { tree, blocks: new Map(blocks), ...place }
 }
@@ -70,7 +73,10 @@ function readInline(node: InlineCode, line: number, parent: Parents) {
     /^[.。 ]*(\n|$)/.test(textIn(after))
   const command = node.value.replace(/^\$ /, '')
   const wordsMin = /^(kubectl|k)$/.test(firstWord(command)) ? 3 : 2
-  const isCommand = command.split(' ').length >= wordsMin && startsCommand(command)
+  const isCommand =
+    command.split(' ').length >= wordsMin &&
+    startsCommand(command) &&
+    !containerCommand.test(command)
   if (!/exec|copy/.test(annotation) && !(isAlone && isCommand && !annotation)) return undefined
   const block = readBlock(node.value, line, annotation)
   return block.parts.length > 0 ? block : undefined

@@ -1,34 +1,61 @@
 // Finds the parts of a command that only the student can fill in.
+import { unquotedText, withoutDocument } from './shell-text'
 
-/** `<pod-name>`, in any script. A here-document's `<<` and a redirection's spaces don't match. */
-const angled = /(?<!<)<(?!\s)[\p{L}][\p{L}\p{N} _./:|'-]{0,60}(?<![\s]|\s\d)>/gu
+/** `<pod-name>`, in any script. A here-document, a redirection and a named group don't match. */
+const angled = /(?<![<?])<\p{L}[\p{L}\p{N} _./:|'-]{0,60}(?<![\s]|\s\d)>/gu
 const htmlTag = /^<(b|body|br|em|h\d|head|hr|html|i|li|nil|none|p|pre|strong|title|ul)>$/i
 /** The letters of Kubernetes' generated names. */
 const random = '[bcdfghjklmnpqrstvwxz2456789]'
 
-const patterns: readonly RegExp[] = [
-  /(?<=[\s=/:])\[[A-Za-z][\w-]{3,}(?: [\w-]+){0,4}\](?=[\s:/]|$)/g,
-  /(?<=[\s=/:])\{[A-Za-z][\w-]{2,}\}(?=[\s:/]|$)/g,
-  /(?<![\w$.{-])(?:[\w-]{1,60}-)?(?:x{4,}|X{4,}|xxx(?:\.xxx)+|X(?:\.X){3})[\w-]*/g,
-  /(?<![\w${-])(?:YOUR|[Yy]our|REPLACE)[_-][\w-]+(?![\w=])/g,
-  /(?<=\b(?:logs|exec|-it|pods?|nodes?)[ /])[A-Z]+[_-](?:NAME|ID)\b/g,
-  /(?<= )(?:\.{3}|…)(?= |$)/g,
-  // The author's own pod, whose name has a random suffix.
-  new RegExp(
-    `(?<=[ /])[a-z][a-z\\d-]{0,60}-(?:(?:${random}{8,10}|\\d{8,10})-[a-z\\d]{5}|(?=\\w*[a-z])(?!https|[a-z]+\\d\\b|\\w*(?:sql|db|svc|pvc|tls|k8s))${random}{5})(?=[\\s:]|$)`,
-    'g',
-  ),
-]
+/** The suffix of a Deployment's pod, or five random letters that aren't a usual abbreviation. */
+const podSuffix = [
+  `(?:${random}{8,10}|\\d{8,10})-[a-z\\d]{5}`,
+  `(?!\\d{5}|https|[a-z]{4}\\d|\\w{0,3}(?:sql|db|svc|pvc|tls|k8s))${random}{5}`,
+].join('|')
 
-export function findPlaceholders(command: string): readonly string[] {
-  const code = command.replace(/(^|\s)#[^'"\n]*$/gm, '')
-  const unquoted = code
-    .replace(/<<-? *["'\\]?\w+(.*)\n[\s\S]*/, '$1')
-    .replace(/'[^']*'|"[^"]*"/g, "''")
-  const isMarkup = (text: string) =>
-    htmlTag.test(text) || code.includes(`</${text.slice(1, -1).split(' ')[0]}`)
-  const found = (code.match(angled) ?? []).filter((text) => !isMarkup(text))
-  return [...new Set([...found, ...patterns.flatMap((pattern) => unquoted.match(pattern) ?? [])])]
+/** Each has an example. They apply only outside quotes. */
+const patterns = Object.values({
+  '[POD_IP]': /(?<=[\s=/:])\[[A-Za-z][\w-]{3,}(?: [\w-]+){0,4}\](?=[\s:/]|$)/g,
+  '{name}': /(?<=[\s=/:])\{[A-Za-z][\w-]{2,}\}(?=[\s:/]|$)/g,
+  'web-xxxx': /(?<![\w$.{-])(?:[\w-]{1,60}-)?(?:x{4,}|X{4,}|xxx(?:\.xxx)+|X(?:\.X){3})[\w-]*/g,
+  YOUR_NAME: /(?<![\w${-])(?:YOUR|[Yy]our|REPLACE)[_-][\w-]+(?![\w=])/g,
+  POD_NAME: /(?<=\b(?:logs|exec|-it|pods?|nodes?)[ /])[A-Z]+[_-](?:NAME|ID)\b/g,
+  '...': /(?<= )(?:\.{3}|…)(?= |$)/g,
+  'web-x2x7q': new RegExp(`(?<=[ /])[a-z][a-z\\d-]{0,60}-(?:${podSuffix})(?=[\\s:]|$)`, 'g'),
+})
+const unquotedPlaceholder = new RegExp(patterns.map(({ source }) => source).join('|'), 'g')
+
+const client = /\b(curl|wget|ping|nc|telnet) /
+/** A private address, or a port that a tunnel chose at random. */
+const ownAddress =
+  /(?<=[ /])(10\.\d+|172\.(1[6-9]|2\d|3[01])|192\.168)\.\d+\.\d+|(?<=127\.0\.0\.1:)[4-6]\d{4}/g
+/** The API server's and CoreDNS's Services, and the nodes of minikube and Killercoda. */
+const fixedAddress = /^(10\.96\.0\.10?|192\.168\.49\.\d|172\.30\.[12]\.2)$/
+
+/** In a file, only a field's value counts, because scripts and notes quote usage lines. */
+export const placeholdersInFile = (text: string): readonly string[] =>
+  angledIn((text.match(/^[ -]*[a-z][\w.-]*: +[^\s<]*<.*/gm) ?? []).join('\n'), text)
+
+function angledIn(text: string, context: string): readonly string[] {
+  const closed = new Set(context.match(/(?<=<\/)[\w:-]+/g))
+  return (text.match(angled) ?? []).filter(
+    (found) => !htmlTag.test(found) && !closed.has(found.slice(1, -1).split(' ')[0]!),
+  )
+}
+
+/** The addresses in a command with Killercoda's button are meant as they are. */
+export function findPlaceholders(command: string, isAnnotated = false): readonly string[] {
+  const unquoted = unquotedText(command)
+  if (/^echo (-e )?''\s*$/.test(unquoted)) return []
+  const addresses = (!isAnnotated && client.test(unquoted) && unquoted.match(ownAddress)) || []
+  return [
+    ...new Set([
+      ...angledIn(withoutDocument(command).replace(/(?<!\S)#[^'"#\n]*$/gm, ''), command),
+      ...placeholdersInFile(command),
+      ...(unquoted.match(unquotedPlaceholder) ?? []),
+      ...addresses.filter((address) => !fixedAddress.test(address)),
+    ]),
+  ]
 }
 
 /** Makes a command parse as the student's version will. */

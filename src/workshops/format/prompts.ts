@@ -1,8 +1,18 @@
 // What distinguishes a command on a web page from one in a script. Pasting uses it too.
 
-/** `$`, `me@host:~$`, `[me@host ~]#`, `host:~$`, `host $`, `host ~ ➜`, `~/dir $`, `/ #` or `bash-5.2#`. */
-export const prompt =
-  /^\s*(?:[$❯➜]|\[?[\w.-]+@[\w.-]+[^$#]*[$#]|[\w.-]+:[~/](?!\/)[\w./-]*[$#]|(?!echo|grep|printf)[a-z~/][\w./-]* (?:[~/]\S* )?[$➜](?= +[a-z./])|[~/] #|(?:ba)?sh-[\d.]+[$#])\s+/
+/** Each has an example. */
+const promptForms = Object.values({
+  '➜ app git:(main) ✗': /➜ +(?:\S+ git:\(\S+\)(?: ✗)?|~)/,
+  $: /[$❯➜]/,
+  '[me@host ~]#': /\[?[\w.-]+@[\w.-][^$#]*[$#]/,
+  'host:~$': /[\w.-]+:[~/](?!\/)[\w./-]*[$#]/,
+  'host ~ $': /(?!echo|grep|printf)[a-z~/][\w./-]* (?:[~/]\S* )?[$➜](?= +[a-z./])/,
+  '/ #': /[~/] #/,
+  'bash-5.2#': /(?:ba)?sh-[\d.]+[$#]/,
+})
+export const prompt = new RegExp(
+  `^\\s*(?:${promptForms.map(({ source }) => source).join('|')})\\s+`,
+)
 export const continuationPrompt = /^>( |$)/
 const typographyFixes: readonly (readonly [RegExp, string])[] = [
   [/[\u201c\u201d\u201e]/g, '"'],
