@@ -4,9 +4,9 @@ import type { LabChannel } from '../../lab/lab'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import { isComplete } from '../../userland/shell/language/source'
-import { firstWord } from '../format/commands'
+import { firstWord, startsCommand } from '../format/commands'
 import { clusterTools } from '../format/first-words'
-import { keepsRunning } from '../format/needs'
+import { callsIn, keepsRunning, opensShell } from '../format/needs'
 import type { Command } from '../format/workshop'
 import { carryOver } from '../play/carry-over'
 import { excerptOf } from '../play/lines'
@@ -20,10 +20,15 @@ export interface CheckHost {
   readonly download: Download
 }
 
-const editorCommand = /^(sudo )?(vim?|nano|code|(kubectl|k) (\S+ ){0,2}edit) /
+const editorCommand = /^(sudo )?(vim?|vimdiff|nano|code|(kubectl|k) (\S+ ){0,2}edit) /
 /** Commands that end by themselves, at the latest with a Deployment's progress deadline. */
 const waitingCommand = /rollout status|\bwait\b|--timeout|^sleep \d+m?$/
-const limitFor = (command: string): Micros => minutes(waitingCommand.test(command) ? 11 : 2)
+/** The others get enough time for a TCP connection to time out. */
+const limitFor = (command: string): Micros =>
+  waitingCommand.test(command) ? minutes(11) : seconds(140)
+/** The errors of a command whose predecessor the student was meant to stop. */
+const stillRunning = /address already in use|tunnel process is already running/
+const nestedShellsMax = 4
 /** How long a watch or a tunnel gets to fail. */
 const startLimit = seconds(3)
 
@@ -39,6 +44,10 @@ export class Student {
   #failedDownload: string | undefined
   /** Whether the cluster didn't settle last time, as with a pod that keeps crashing. */
   #isRestless = false
+  /** The command that was typed last outside any pod or node. */
+  #opener = ''
+  /** The judgment for the commands of a shell that couldn't be opened. */
+  #skippedShell: Judgment | undefined
 
   constructor(host: CheckHost, spec: ClusterSpec) {
     this.#host = host
@@ -72,8 +81,35 @@ export class Student {
     }
   }
 
-  async run({ text, placeholders, interrupts }: Command): Promise<Judgment> {
+  async run(command: Command): Promise<Judgment> {
+    const { text, line, interrupts } = command
     if (interrupts) await this.stopCommands()
+    const tool = callsIn(text).find(([name = '']) => clusterTools.has(name))?.[0]
+    const isExit = /^(exit|logout)$/.test(firstWord(text))
+    if (tool || isExit) this.#skippedShell = undefined
+    if (this.#skippedShell) return this.#skippedShell
+    // Many texts leave it to the student to exit a client or a shell.
+    const leavesClient =
+      this.#terminal?.isInClient && (tool || startsCommand(text)) && !/^(set|type) /.test(text)
+    if (this.#terminal?.isRemote && (isExit || leavesClient)) await this.#terminal.press('\x04')
+    if (isExit) return { verdict: 'ok' }
+    if (tool && this.#terminal?.isRemote && !(await this.#shellHas(tool))) await this.leaveShell()
+    if (!this.#terminal?.isRemote) this.#opener = text
+    const judgment = await this.#attempt(command)
+    const { verdict } = judgment
+    if (verdict !== 'ok' && verdict !== 'failed' && opensShell(text) && !this.#terminal?.isRemote)
+      this.#skippedShell = { verdict, detail: `It belongs in the shell that line ${line} opens.` }
+    return judgment
+  }
+
+  /** On the nodes of minikube and kind, a text means only the container runtime. */
+  async #shellHas(tool: string): Promise<boolean> {
+    if (/^(minikube|docker) /.test(this.#opener))
+      return tool === 'docker' && this.#opener.startsWith('minikube')
+    return (await this.type(`command -v ${tool}`)).code === 0
+  }
+
+  async #attempt({ text, placeholders }: Command): Promise<Judgment> {
     if (placeholders.length > 0)
       return { verdict: 'needs-input', detail: `The student fills in ${placeholders.join(', ')}.` }
     if (editorCommand.test(text)) return this.judge({ output: '', opensEditor: true })
@@ -82,20 +118,10 @@ export class Student {
         verdict: 'failed',
         detail: "It isn't complete. Close its quote, loop or here-document.",
       }
-    const program = firstWord(text)
-    if (/^(exit|logout)$/.test(program)) return this.leaveShell().then(() => ({ verdict: 'ok' }))
-    // Many texts leave it to the student to exit a pod's shell.
-    const mayBeMissing = this.#terminal?.isRemote && clusterTools.has(program)
-    if (mayBeMissing && (await this.type(`command -v ${program}`)).code !== 0)
-      await this.leaveShell()
     await this.settle()
     const { time } = await this.lab.state()
     let outcome = await this.type(text)
-    if (
-      outcome.code &&
-      /address already in use/.test(outcome.output) &&
-      this.#busyTerminals.length > 0
-    ) {
+    if (outcome.code && stillRunning.test(outcome.output) && this.#busyTerminals.length > 0) {
       await this.stopCommands()
       outcome = await this.type(text)
     }
@@ -126,12 +152,13 @@ export class Student {
     return outcome
   }
 
-  judge({ code, output, gap, opensEditor }: TypedOutcome): Judgment {
+  judge({ code, output, gap, opensEditor, question }: TypedOutcome): Judgment {
     const download = this.#failedDownload
     this.#failedDownload = undefined
     if (opensEditor) return { verdict: 'needs-input', detail: 'It opens an editor.' }
     if (gap) return { verdict: 'not-simulated', detail: gap }
     if (download) return { verdict: 'needs-download', detail: download }
+    if (question) return { verdict: 'needs-input', detail: `It asks "${question}"` }
     if (code === undefined) return { verdict: 'ok', detail: 'It keeps running.' }
     return code === 0
       ? { verdict: 'ok' }
@@ -139,13 +166,18 @@ export class Student {
   }
 
   async stopCommands(): Promise<void> {
+    this.#skippedShell = undefined
+    if (this.#busyTerminals.length === 0) return
     for (const terminal of this.#busyTerminals.splice(0)) terminal.close()
-    await this.lab.command([{ type: 'advance', by: '100ms' }])
+    // A tunnel cleans up before it exits.
+    await this.lab.command([{ type: 'advance', by: '3s' }])
   }
 
   /** Exits the shell of a pod or a node, if the terminal is in one. */
   async leaveShell(): Promise<void> {
-    if (this.#terminal?.isRemote) await this.#terminal.press('\x04')
+    this.#skippedShell = undefined
+    for (let depth = 0; depth < nestedShellsMax && this.#terminal?.isRemote; depth++)
+      await this.#terminal.press('\x04')
   }
 
   async #replaceCluster(spec: ClusterSpec): Promise<void> {

@@ -18,12 +18,16 @@ export interface CheckedCluster {
 /** `code` is undefined if the command still runs. */
 export interface TypedOutcome extends Pick<LineOutcome, 'code' | 'output' | 'gap'> {
   readonly opensEditor?: boolean
+  /** What it has asked and still waits for, such as a password. */
+  readonly question?: string | undefined
 }
 
 const outputBytesMax = 4_000
 const pollIntervalMax = seconds(5)
 /** The prompt of a shell or of a database's client, but not that of an unfinished command. */
 const promptEnd = /([$#]|[^\s>]>) $/
+const clientPromptEnd = /(>|=#) $/
+const questionLine = /^.*(password.*:|\[y\/n\]:?|[:?] ) ?$/i
 
 /** A terminal like the page's, so that commands can also be typed into the shell of a pod or a node. */
 export class Terminal {
@@ -48,6 +52,11 @@ export class Terminal {
     return this.#isRaw
   }
 
+  /** Whether it is at the prompt of a database's client. */
+  get isInClient(): boolean {
+    return this.#isRaw && clientPromptEnd.test(plainOutput(this.#output))
+  }
+
   get hasEnded(): boolean {
     return this.#exitCode !== undefined
   }
@@ -60,14 +69,16 @@ export class Terminal {
     const readOutcome = async () =>
       (await readLines(this.#lab, lastId)).lines.findLast(({ line }) => command.startsWith(line))
     this.#enter(wasRemote ? command.replaceAll('\t', '  ') : command)
-    const isDone = await this.#runUntil(
-      async () => this.#isAtPrompt || (await readOutcome())?.code !== undefined,
-      limit,
-    )
+    const isDone = await this.#runUntil(async () => {
+      // kubectl attaches after the shell has printed its first prompt.
+      if (this.#isRaw && this.#output.trimEnd().endsWith('try pressing enter.')) this.#enter('')
+      return this.#isAtPrompt || (await readOutcome())?.code !== undefined
+    }, limit)
     const output = textOf(this.#output)
     const outcome = await readOutcome()
     if (this.#opensEditor) return { output, opensEditor: true }
-    if (!isDone) return { output, gap: outcome?.gap }
+    const question = questionLine.exec(plainOutput(output).split('\n').at(-1)!)?.[0].trim()
+    if (!isDone) return { output, gap: outcome?.gap, question }
     if (outcome) return { ...outcome, code: this.#exitCode ?? outcome.code ?? 0 }
     const code = this.#exitCode ?? (wasRemote && this.#isRaw ? await this.#askForCode() : 0)
     return { code, output: output.replace(/^.*\r?\n|.*$/g, ''), gap: findGap(output, code) }
@@ -90,7 +101,7 @@ export class Terminal {
 
   /** A pod's shell reports no outcomes, and a database's client has no exit codes. */
   async #askForCode(): Promise<number> {
-    if (/(>|=#) $/.test(this.#output)) return 0
+    if (this.isInClient) return 0
     this.#enter('echo "code $?"')
     await this.#runUntil(() => this.#isAtPrompt, seconds(5))
     return Number(/code (\d+)/.exec(this.#output)?.[1] ?? 0)

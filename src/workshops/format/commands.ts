@@ -11,10 +11,11 @@ const commandLinesMax = 1_000
 /** Prompts that are also a comment or a redirection, so they count only before a known program. */
 const weakPrompt = /^\s*(?:(?:PS )?(?:[A-Z]:\\[^>]*)?>|[%#])\s*/
 const assignment = /^[A-Za-z_]\w*=/
-/** Output can begin with a program's name too. */
+/** Other text can begin with a program's name too. */
 const outputShapes = Object.values({
   row: /^[^#"'|]*\S {3,}[^\s#\\-][^#"']*\S {2,}[^\s#\\-]|^[\w-]+ {2,}[A-Z\d<]/,
   field: /^[\w-]+ ([\w-]+: |[=:])/,
+  powerShell: /^(if|for|while) \(\$/,
   sentence: /^[\w-]+ (is|are|was|has|controls|failed|not) /,
 })
 /** Only this much of a line is compared with the shapes, which take cubic time. */

@@ -21,6 +21,7 @@ const patterns = Object.values({
   YOUR_NAME: /(?<![\w${-])(?:YOUR|[Yy]our|REPLACE)[_-][\w-]+(?![\w=])/g,
   POD_NAME: /(?<=\b(?:logs|exec|-it|pods?|nodes?)[ /])[A-Z]+[_-](?:NAME|ID)\b/g,
   '...': /(?<= )(?:\.{3}|…)(?= |$)/g,
+  'pvc-6a09c69a-…': /\bpvc-[\da-f]{8}-[\da-f-]{27}/g,
   'web-x2x7q': new RegExp(`(?<=[ /])[a-z][a-z\\d-]{0,60}-(?:${podSuffix})(?=[\\s:]|$)`, 'g'),
 })
 const unquotedPlaceholder = new RegExp(patterns.map(({ source }) => source).join('|'), 'g')
@@ -33,7 +34,7 @@ const ownAddress =
 const fixedAddress = /^(10\.96\.0\.10?|192\.168\.49\.\d|172\.30\.[12]\.2)$/
 
 /** In a file, only a field's value counts, because scripts and notes quote usage lines. */
-export const placeholdersInFile = (text: string): readonly string[] =>
+const placeholdersInFile = (text: string): readonly string[] =>
   angledIn((text.match(/^[ -]*[a-z][\w.-]*: +[^\s<]*<.*/gm) ?? []).join('\n'), text)
 
 function angledIn(text: string, context: string): readonly string[] {
