@@ -10,7 +10,7 @@ import { type CheckHost, Student } from './student'
 
 const host: CheckHost = {
   startCluster(spec, download) {
-    const engine = new Engine({ spec, speed: 0, download })
+    const engine = new Engine({ spec, speed: 0, download, onFailure: expect.unreachable })
     return { lab: engine, transport: engine.transport, close: () => engine.close() }
   },
   download: (url) => expect.unreachable(url),
@@ -41,6 +41,7 @@ it('types into the shells of pods and nodes, and leaves them for kubectl', async
     'kubectl exec -it cache -- sh',
     'test $(hostname) = cache',
     ['cat at-home', 'failed', 'No such file'],
+    'apt update && apt install curl',
     'redis-cli',
     'exit',
     'test $(hostname) = cache',
@@ -50,6 +51,7 @@ it('types into the shells of pods and nodes, and leaves them for kubectl', async
     ['kubectl get pod other', 'failed', 'NotFound'],
     'kubectl run tools -it --image teacher/tools -- sh',
     ['kubectl get pod other', 'failed', 'NotFound'],
+    ['kubectl run dev -it --image teacher/tools', 'not-simulated', 'stand-in'],
     'minikube ssh',
     ['cat at-home', 'failed', 'No such file'],
     'kubectl get nodes && cat at-home',

@@ -6,7 +6,7 @@ import { type Micros, minutes, seconds } from '../../sim/time'
 import { isComplete } from '../../userland/shell/language/source'
 import { firstWord, startsCommand } from '../format/commands'
 import { clusterTools } from '../format/first-words'
-import { callsIn, keepsRunning, opensShell } from '../format/needs'
+import { callsIn, keepsRunning, opensShell, standInsIn } from '../format/needs'
 import type { Command } from '../format/workshop'
 import { carryOver } from '../play/carry-over'
 import { excerptOf } from '../play/lines'
@@ -125,6 +125,12 @@ export class Student {
       await this.stopCommands()
       outcome = await this.type(text)
     }
+    const [standIn] = outcome.code === undefined && opensShell(text) ? standInsIn(text) : []
+    if (standIn)
+      outcome = {
+        ...outcome,
+        gap: `${standIn} runs as a stand-in server. Add "-- sh" for a shell.`,
+      }
     const { clusterRequest: request } = await this.lab.state()
     if (!request || request.at < time) return this.judge(outcome)
     await this.#replaceCluster(request.spec)

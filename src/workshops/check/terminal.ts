@@ -27,6 +27,8 @@ const pollIntervalMax = seconds(5)
 /** The prompt of a shell or of a database's client, but not that of an unfinished command. */
 const promptEnd = /([$#]|[^\s>]>) $/
 const clientPromptEnd = /(>|=#) $/
+/** kubectl attaches after a shell's first prompt, and apt offers a default. */
+const asksForEnter = /(try pressing enter\.|\[Y\/n\])$/
 const questionLine = /^.*(password.*:|\[y\/n\]:?|[:?] ) ?$/i
 
 /** A terminal like the page's, so that commands can also be typed into the shell of a pod or a node. */
@@ -70,8 +72,7 @@ export class Terminal {
       (await readLines(this.#lab, lastId)).lines.findLast(({ line }) => command.startsWith(line))
     this.#enter(wasRemote ? command.replaceAll('\t', '  ') : command)
     const isDone = await this.#runUntil(async () => {
-      // kubectl attaches after the shell has printed its first prompt.
-      if (this.#isRaw && this.#output.trimEnd().endsWith('try pressing enter.')) this.#enter('')
+      if (this.#isRaw && asksForEnter.test(this.#output.trimEnd())) this.#enter('')
       return this.#isAtPrompt || (await readOutcome())?.code !== undefined
     }, limit)
     const output = textOf(this.#output)
