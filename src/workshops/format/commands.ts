@@ -6,17 +6,19 @@ import { continuationPrompt, prompt, withoutTypography } from './prompts'
 import { documentStart } from './shell-text'
 import type { Block } from './workshop'
 
-/** A longer command isn't recognized, because each of its lines parses it again. */
-const commandLinesMax = 1_000
+/** Each line parses its command again. Beyond this total, the command takes the rest of the block. */
+const parsedLengthMax = 200_000
 /** Prompts that are also a comment or a redirection, so they count only before a known program. */
 const weakPrompt = /^\s*(?:(?:PS )?(?:[A-Z]:\\[^>]*)?>|[%#])\s*/
 const assignment = /^[A-Za-z_]\w*=/
 /** Other text can begin with a program's name too. */
 const outputShapes = Object.values({
   row: /^[^#"'|]*\S {3,}[^\s#\\-][^#"']*\S {2,}[^\s#\\-]|^[\w-]+ {2,}[A-Z\d<]/,
-  field: /^[\w-]+ ([\w-]+: |[=:])/,
+  field: /^[\w-]+ ([\w-]+: |=|: (?!;)|\| +\d)/,
+  configuration: /^\w+ (\w+ struct )?\{( |$)/,
+  clientPrompt: /^(?!cat)\w+> /,
   powerShell: /^(if|for|while) \(\$/,
-  sentence: /^[\w-]+ (is|are|was|has|controls|failed|not) /,
+  sentence: /^[\w-]+ (is|are|was|has|controls|failed|not|terminated) /,
 })
 /** Only this much of a line is compared with the shapes, which take cubic time. */
 const shapeLengthMax = 120
@@ -69,7 +71,7 @@ export function splitBlock(text: string, options: Options): Block['parts'] {
       isInOutput = raw.trim() !== '' && (isInOutput || !comment.test(raw))
       continue
     }
-    const taken = takeCommand(start, lines.slice(index + 1, index + commandLinesMax))
+    const taken = takeCommand(start, lines.slice(index + 1))
     const command = taken.join('\n').trim()
     const placeholders = findPlaceholders(command, options.isAnnotated)
     parts.push({ text: command, line: options.line + index, placeholders })
@@ -99,6 +101,8 @@ function isBareStart(line: string, isInOutput: boolean, options: Options): boole
   const text = line.trim()
   if (options.isAnnotated) return true
   if (isInOutput) return /^[a-z][\w-]* \S|^exit$/.test(line) && startsCommand(line)
+  // Only the output of `env` sets the path without referring to it.
+  if (/^PATH=[^$]*$/.test(text)) return false
   if (assignment.test(text)) return options.hasShellTag || /\$\(|`| (kubectl|etcdctl) /.test(text)
   const isOtherProgram = /^[a-z][\w-]*( [\w./-]+){0,3} --?[a-z]|^[\w-]+\(\) *\{/.test(text)
   return startsCommand(text) || (options.hasShellTag && isOtherProgram)
@@ -110,12 +114,17 @@ function takeCommand(first: string, rest: readonly string[]): readonly string[] 
   const hasPrompts = continuationPrompt.test(rest[0] ?? '') && !/^> *[\w/~.-]+\.\w+$/.test(rest[0]!)
   const trimEscape = (line: string) => line.replace(/ \\ +$/, ' \\')
   const taken = [trimEscape(first)]
-  let isInDocument = false
+  const isInDocument = documentStart.test(first)
+  let parsedLength = 0
   for (const line of rest) {
-    // A here-document ends only at a line with one word, so the others need no parsing.
-    const mayEnd = !isInDocument || !/^ |: /.test(taken.at(-1)!)
-    if (mayEnd && isComplete(`${maskPlaceholders(taken.join('\n'))}\n`)) break
-    isInDocument = documentStart.test(first)
+    const last = taken.at(-1)!
+    // These lines can't be the last of a command or a here-document, so they need no parsing.
+    const goesOn = last.endsWith(' \\') || (isInDocument && last !== first && /^ |: |^$/.test(last))
+    if (!goesOn && parsedLength < parsedLengthMax) {
+      const command = taken.join('\n')
+      parsedLength += command.length
+      if (isComplete(`${maskPlaceholders(command)}\n`)) break
+    }
     const own = line.startsWith(indent) ? line.slice(indent.length) : line
     const next = hasPrompts ? own.replace(continuationPrompt, '') : own
     taken.push(isInDocument ? next.replaceAll('\u00a0', ' ') : trimEscape(withoutTypography(next)))

@@ -1,14 +1,16 @@
 // Reads a folder of Markdown pages.
 import { compareNaturally } from '../../std/natural-order'
 import { OpenError } from '../../transfer/app/limits'
-import { baseName, isVendored, parentOf } from '../../transfer/app/paths'
+import { baseName, isBelow, isVendored, parentOf } from '../../transfer/app/paths'
 import { isMarkdown, readTextOrNone } from './files'
 import { linkedFiles } from './links'
-import type { Workshop, WorkshopFiles, WorkshopPage } from './workshop'
+import type { Workshop, WorkshopFiles } from './workshop'
 
 const indexPage = /(^|\/)(readme|_?index)\.\w+$/i
 const housekeeping =
   /^(agents|changelog|claude|code.of.conduct|contribut(ing|ors)|licen[cs]e|notice)\./i
+const titleField = /^(?:---|\+\+\+)\n(?:.*\n){0,20}?title ?[:=] *(?! )["']?(.*?)["']?\n/
+const heading = /^(?:#{1,3} +|<h[12]\b[^>]*>|(?=.+\n={3}))(.+)/m
 const titleLengthMax = 100
 
 /** `order` replaces the order of the links. Throws an `OpenError` if there is no page. */
@@ -18,13 +20,31 @@ export function readCourse(source: WorkshopFiles, order = orderPages(source)): W
       'It has no Markdown file and no index.json. Open the folder with the instructions.',
     )
   const texts = order.map((path) => readTextOrNone(source, path))
-  const pages = order.map(
-    (path, index): WorkshopPage => ({ path, title: titleOf(path, texts[index]!) }),
-  )
-  const preset = texts.some((text) => text.includes('kind create cluster')) ? 'kind' : 'minikube'
-  const title = pages.length === 1 || indexPage.test(order[0]!) ? pages[0]!.title : source.name
-  return { ...source, title, preset, pages, assets: [] }
+  const titles = order.map((path, index) => titleOf(path, texts[index]!))
+  // Many courses give every page the same heading, or call several "Solution".
+  const pages = order.map((path, index) => {
+    const title = titles[index]!
+    const isShared = titles.indexOf(title) !== titles.lastIndexOf(title)
+    return { path, title: isShared && index > 0 ? `${title} (${shortPath(path)})` : title }
+  })
+  const title = pages.length === 1 || indexPage.test(order[0]!) ? titles[0]! : source.name
+  return { ...source, title, preset: presetOf(texts), pages, assets: [] }
 }
+
+/** A course for minikube may use kind in one chapter, which then replaces the cluster. */
+function presetOf(texts: readonly string[]): string {
+  const count = (pattern: RegExp) => texts.filter((text) => pattern.test(text)).length
+  const kind = count(/kind create cluster/)
+  const minikube = count(/minikube (addons|docker-env|image|ip|service|ssh|tunnel)\b/)
+  return kind > 0 && minikube <= 2 * kind ? 'kind' : 'minikube'
+}
+
+const shortPath = (path: string): string =>
+  indexPage.test(path) && parentOf(path) ? parentOf(path) : path.replace(/\.\w+$/, '')
+
+/** A link from one numbered chapter to another says nothing about their order. */
+const isCrossReference = (from: string, to: string): boolean =>
+  [from, to].every((path) => /\d(?<!k[38])/i.test(path)) && !isBelow(to, shortPath(from))
 
 /** Each page is followed by the pages that it is the first to link to. The rest come by name. */
 function orderPages(source: WorkshopFiles): readonly string[] {
@@ -39,7 +59,9 @@ function orderPages(source: WorkshopFiles): readonly string[] {
     const stack = unplaced.delete(first) ? [first] : []
     for (let path = stack.pop(); path; path = stack.pop()) {
       order.push(path)
-      const linked = linkedFiles(source, path, readTextOrNone(source, path))
+      const linked = linkedFiles(source, path, readTextOrNone(source, path)).filter(
+        (other) => !isCrossReference(path, other),
+      )
       stack.push(...linked.filter((other) => unplaced.delete(other)).reverse())
     }
   }
@@ -48,13 +70,9 @@ function orderPages(source: WorkshopFiles): readonly string[] {
 
 function titleOf(path: string, text: string): string {
   const [head = ''] = text.slice(0, 5_000).split('```')
-  const [, title = ''] =
-    /^(?:---|\+\+\+)\n(?:.*\n){0,20}?title ?[:=] *["']?(.*?)["']?\n/.exec(head) ??
-    /^(?:#{1,3} +|<h[12]\b[^>]*>|(?=.+\n={3}))(.+)/m.exec(head) ??
-    []
+  const [, title = ''] = titleField.exec(head) ?? heading.exec(head) ?? []
   const plain = title
     .replace(/!\[[^\]]*\]|\]?\((?:https?:|[.#/])[^)]*\)|<[^>]*>|[*`[\]]|#+$/g, '')
     .trim()
-  const name = indexPage.test(path) && parentOf(path) ? parentOf(path) : path.replace(/\.\w+$/, '')
-  return plain.slice(0, titleLengthMax) || baseName(name)
+  return plain.slice(0, titleLengthMax) || baseName(shortPath(path))
 }

@@ -24,6 +24,7 @@ const aliases = new Map(
 )
 /** YAML files that need no `kind`. */
 const otherYaml = /(^|[/-])(values|Chart|compose)[^/]*$/
+const writtenFile = /(?:> ?|^(?:vim?|nano) )([\w./-]+)$/
 const manifestsInRowMax = 10
 const elision = /^[ \t#-]*(\.{3,}|…|[[(<] ?(\.{3}|snip) ?[\])>]).*$/m
 
@@ -54,6 +55,8 @@ export function suggestFiles(
 ): readonly (SuggestedFile | undefined)[] {
   const texts = new Map<string, string>()
   return blocks.map(({ text, parts, info }, index) => {
+    for (const command of commandsIn(blocks, index, index + 1))
+      texts.set(writtenFile.exec(command)?.[1] ?? '', '')
     const ending = parts.length === 0 && !isFragment(text) && endingOf(text, info)
     if (!ending) return undefined
     const { stated = '', name = usualName(text) } = findName(blocks, index, ending)
@@ -61,7 +64,7 @@ export function suggestFiles(
     if (ending === 'yaml' && !isWhole) return undefined
     const [, own = 'manifest'] = /\bname: *["']?(\w[\w.-]*)/.exec(text) ?? []
     if (!name) return isManifest(text) ? { name: `${own}.yaml`, origin: 'made-up' } : undefined
-    // A file that the page shows again with other content is one that the student changes.
+    // The student changes a file that the page has generated, or has shown with other content.
     const isChanged = (texts.get(name) ?? text) !== text
     texts.set(name, text)
     const exists = files.has(joinPath(directory, name)) || links.has(name)

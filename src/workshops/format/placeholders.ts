@@ -19,7 +19,9 @@ const patterns = Object.values({
   '{name}': /(?<=[\s=/:])\{[A-Za-z][\w-]{2,}\}(?=[\s:/]|$)/g,
   'web-xxxx': /(?<![\w$.{-])(?:[\w-]{1,60}-)?(?:x{4,}|X{4,}|xxx(?:\.xxx)+|X(?:\.X){3})[\w-]*/g,
   YOUR_NAME: /(?<![\w${-])(?:YOUR|[Yy]our|REPLACE)[_-][\w-]+(?![\w=])/g,
-  POD_NAME: /(?<=\b(?:logs|exec|-it|pods?|nodes?)[ /])[A-Z]+[_-](?:NAME|ID)\b/g,
+  'web-*****': /(?<=[ /])[\w-]{1,60}-\*{3}[*-]*/g,
+  MY_POD:
+    /(?<=\b(?:logs|exec|-it|pods?|nodes?|deployment|service)[ /])[A-Z]+[_-][A-Z_-]+(?![\w=-])/g,
   '...': /(?<= )(?:\.{3}|…)(?= |$)/g,
   'pvc-6a09c69a-…': /\bpvc-[\da-f]{8}-[\da-f-]{27}/g,
   'web-x2x7q': new RegExp(`(?<=[ /])[a-z][a-z\\d-]{0,60}-(?:${podSuffix})(?=[\\s:]|$)`, 'g'),

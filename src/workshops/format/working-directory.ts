@@ -1,5 +1,6 @@
 // Few courses say in which directory their commands run, so it follows from the files that they name.
 import { joinPath } from '../../std/go-path'
+import { sum } from '../../transfer/app/limits'
 import { baseName, isBelow, parentOf } from '../../transfer/app/paths'
 import { isMarkdown, isPicture } from './files'
 import type { Command, Workshop } from './workshop'
@@ -44,9 +45,11 @@ export function findWorkingDirectory(
     (path) => isBelow(path, own) && !/solution|answer/i.test(path.slice(own.length)),
   )
   const candidates = new Set([...withAncestors(own), ...linked.map(parentOf)])
-  const [directory = own] = [...candidates].sort(
-    (a, b) => missingIn(a).length - missingIn(b).length,
-  )
+  // A path without an ending may be a URL's, an image's or an object's, so it counts for less.
+  const costOf = (directory: string) =>
+    sum(missingIn(directory).map((name) => (/\.\w+$/.test(name) ? 10 : 1)))
+  const costs = [...candidates].map(costOf)
+  const directory = [...candidates][costs.indexOf(Math.min(...costs))] ?? own
   const links = missingIn(directory).flatMap((name): [string, string][] => {
     const isNamed = (path: string) => baseName(path) === name
     const namesakes = below.filter(isNamed)

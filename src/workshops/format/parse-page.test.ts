@@ -1,0 +1,157 @@
+import { describe, expect, it } from 'vitest'
+import { readCourse } from './course'
+import { callsIn, keepsRunning, opensShell, standInsIn } from './needs'
+import { parsePage } from './parse-page'
+import { findPlaceholders } from './placeholders'
+import { commandsOf } from './workshop'
+
+type Texts = { readonly [path: string]: string }
+
+function courseOf(texts: Texts) {
+  const files = Object.entries(texts).map(
+    ([path, text]) => [path, new TextEncoder().encode(text)] as const,
+  )
+  return readCourse({ name: 'course', files: new Map(files), warnings: [] })
+}
+const parse = (text: string, others: Texts = {}) =>
+  parsePage(courseOf({ 'one/a.md': text, ...others }), 'one/a.md')
+const blocksOf = (text: string, others?: Texts) => [...parse(text, others).blocks.values()]
+const fence = (text: string, tag = '') => `\n\`\`\`${tag}\n${text}\n\`\`\`\n`
+const pod = (name: string) => fence(`apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}}`, 'yaml')
+const apply = (...names: string[]) => fence(names.map((name) => `k apply -f ${name}`).join('\n'))
+
+describe('commands', () => {
+  it.each([
+    ['$ ls\nhelm list\n$kubectl get ns', ['ls', 'kubectl get ns']],
+    ['me@pc:~$ pwd\n➜  app git:(dev) ✗ ls\n/srv # id', ['pwd', 'ls', 'id']],
+    ['# kubectl get ns', ['kubectl get ns']],
+    ['# kubectl get ns\nkubens', ['kubens']],
+    ['k exec -it a -- sh\n/ # ls\ndate', ['k exec -it a -- sh', 'ls']],
+    ['k get po\nNAME    AGE\nmysql   ClusterIP   1m', ['k get po']],
+    ['k\u00a0run a \\ \n  –image=“b”\nls', ['k run a \\\n  --image="b"', 'ls']],
+    ['cat <<E >a\nb: c\n\n$ d\nE\nls', ['cat <<E >a\nb: c\n\n$ d\nE', 'ls']],
+    ['while :; do\n  date\ndone', ['while :; do\n  date\ndone']],
+    ['command terminated with exit code 1\nkubeadm | 1.2 | a', []],
+    ['mysql> select 1;\nhttp {\nif ($a -eq 1) {', []],
+    ['PATH=/bin\nHOME=/root', []],
+    ['args:\n- |\n  sleep 5', []],
+  ])('in the block %j', (text, commands) => {
+    expect(commandsOf(blocksOf(fence(text, 'sh'))).map((one) => one.text)).toEqual(commands)
+  })
+
+  it.each([
+    ['---\ntitle: A\n---\nText\n\n    ls', [{ text: 'ls', line: 6 }]],
+    ['<details>\n```\nown\n```{{exec}}\n</details>', [{ text: 'own', line: 3 }]],
+    ['Text\n```{{exec}}\n\n```sh\nls\n```{{exec}}', [{ text: 'ls', line: 5 }]],
+    ['Press `own`{{execute interrupt T2}}', [{ text: 'own', interrupts: true, terminal: 2 }]],
+    ['Type: `k get po`\n\nWith `k get ns` too\n\nCommand: `sleep 9`', [{ text: 'k get po' }]],
+  ])('in the page %j', (text, commands) => {
+    expect(commandsOf(blocksOf(text))).toMatchObject(commands)
+  })
+
+  it.each([
+    '<pod name>',
+    '<名前>',
+    '[POD_IP]',
+    '{name}',
+    'a-xxxxx',
+    'a-*****',
+    'YOUR_POD',
+    'MEIN_POD',
+    '...',
+    'a-x2x7q',
+    'a-5d9c7b6f4d-abcde',
+    'pvc-01234567-0123-0123-0123-0123456789ab',
+  ])('have the placeholder %s', (word) => {
+    expect(findPlaceholders(`kubectl logs ${word}`)).toEqual([word])
+  })
+
+  it.each([
+    ['curl 10.1.2.3 192.168.49.2 127.0.0.1:51234 127.0.0.1:8080', ['10.1.2.3', '51234']],
+    ['cat <<E\nimage: <you>/a\nk logs <pod>\nE', ['<you>']],
+    ['sort <a >b; echo "<q>a</q> (?<c>d)" >e # <f>', []],
+    ['echo "Now try k logs <pod>"', []],
+    ['k get svc a-https -o jsonpath={.spec}', []],
+  ])('%j has the placeholders %j', (text, found) => {
+    expect(findPlaceholders(text)).toEqual(found)
+  })
+
+  it.each([
+    ['k -it exec a -- /bin/bash', 'shell'],
+    ['k exec -it $(k get po -o name) \\\n -- sh # enter', 'shell'],
+    ['k run a -it --image busybox', 'shell'],
+    ['minikube ssh -n b', 'shell'],
+    ['ssh node01 ls', ''],
+    ['docker exec -it a env', ''],
+    ['k -n a port-forward b 80', 'endless'],
+    ['k get po -w | grep a', 'endless'],
+    ['sudo journalctl -f', 'endless'],
+    ['k proxy &', ''],
+    ['k get po proxy | grep -w a', ''],
+    ['k run a --image b -- tail -f c', ''],
+    ['cat <<E\ntail -f a\nk exec -it a -- sh\nE', ''],
+  ])('%j leaves the terminal as %j', (text, state) => {
+    expect([opensShell(text), keepsRunning(text)]).toEqual([state === 'shell', state === 'endless'])
+  })
+
+  it('name their programs and stand-ins', () => {
+    const calls = callsIn('cd a && A=1 sudo -u me docker run "b | c" <d|e> | jq . # it\'s; no')
+    expect(calls.map((call) => call.join(' '))).toEqual(['docker run', 'jq .'])
+    expect(standInsIn('--image=me/a:1 image: "me/b" image: library/nginx')).toEqual([
+      'me/a:1',
+      'me/b',
+    ])
+  })
+})
+
+describe('files', () => {
+  it.each([
+    ['the text', `保存为 a.yml${pod('a')}`, 'a.yml text'],
+    ['the text after it', `${fence('<p>', 'html')}Call it a.html.${fence('ls')}`, 'a.html text'],
+    ['a comment', fence('#!/bin/sh\n# a.sh\nls'), 'a.sh text'],
+    ['commands', pod('a') + pod('b') + apply('x.yml', 'y.yml'), 'x.yml text,y.yml text'],
+    ['nothing', `It reads values.yaml.${pod('a')}`, 'a.yaml made-up'],
+    ['convention', fence('package main\nfunc main() {}', 'go'), 'main.go text'],
+    ['a whole Dockerfile', fence('FROM a\nRUN b') + fence('FROM a'), 'Dockerfile text'],
+    ['no fragment', `In a.yml:${fence('replicas: 2', 'yaml')}`, ''],
+    ['a change', `old.yml${pod('a')}old.yml${pod('b')}`, 'old.yml shown,old.yml text'],
+    ['a generator', fence('k run a >old.yml') + pod('a') + apply('old.yml'), 'old.yml text'],
+  ])('are named by %s', (_, text, expected) => {
+    const files = blocksOf(text, { 'one/old.yml': '' }).flatMap(({ file }) => file ?? [])
+    expect(files.map(({ name, origin }) => `${name} ${origin}`).join()).toBe(expected)
+  })
+
+  it.each([
+    [apply('one/a.yml'), '', []],
+    [apply('a.yml') + fence('ls one/files two/deep'), 'one', []],
+    [`[c](../two/deep/C%2Eyml)${apply('c.yml')}`, 'two/deep', []],
+    [apply('a.yml', 'b.yml'), 'one', ['one/files/b.yml']],
+  ])('set the directory of %j', (text, directory, links) => {
+    const page = parse(text, { 'one/a.yml': '', 'one/files/b.yml': '', 'two/deep/c.yml': '' })
+    expect([page.directory, [...page.links.values()]]).toEqual([directory, links])
+  })
+})
+
+describe('a course', () => {
+  it('follows its links, and then its numbers', () => {
+    const { pages } = courseOf({
+      'README.md': '# *Pods*\n[z](z/)',
+      'z/index.md': '---\ntitle: "Setup"\n---\n[next](../y.html)',
+      'y.md': '',
+      '10.md': '# Task',
+      '2.md': 'Task\n===',
+      '1.md': '<h1>First</h1> [](./10.md)',
+      'LICENSE.md': '',
+    })
+    expect(pages.map(({ title }) => title).join()).toBe('Pods,Setup,y,First,Task (2),Task (10)')
+  })
+
+  it.each([
+    ['minikube start', 'kind'],
+    ['minikube ip', 'minikube'],
+  ])('with one chapter for kind, and three with %s, starts on %s', (text, preset) => {
+    expect(
+      courseOf({ 'a.md': text, 'b.md': text, 'c.md': text, 'd.md': 'kind create cluster' }).preset,
+    ).toBe(preset)
+  })
+})
