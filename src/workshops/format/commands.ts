@@ -122,8 +122,9 @@ function takeCommand(first: string, rest: readonly string[]): readonly string[] 
     const goesOn = last.endsWith(' \\') || (isInDocument && last !== first && /^ |: |^$/.test(last))
     if (!goesOn && parsedLength < parsedLengthMax) {
       const command = taken.join('\n')
-      parsedLength += command.length
-      if (isComplete(`${maskPlaceholders(command)}\n`)) break
+      // The parser reads a nested substitution once for each level.
+      parsedLength += command.length * Math.ceil(command.split('(').length / 10)
+      if (parsedLength < parsedLengthMax && isComplete(`${maskPlaceholders(command)}\n`)) break
     }
     const own = line.startsWith(indent) ? line.slice(indent.length) : line
     const next = hasPrompts ? own.replace(continuationPrompt, '') : own

@@ -11,11 +11,14 @@ const limits = {
   characters: 500_000,
   lines: 15_000,
   'characters in one line': 20_000,
-  'brackets, asterisks and bars in one paragraph': 4_000,
+  'brackets, asterisks, backticks and bars in long paragraphs': 4_000,
+  'list items': 4_000,
   'levels of nesting': 40,
 }
 
 const frontMatter = /^(---|\+\+\+) *\n(?=\s*[\w-]+ ?[:=])[\s\S]*?\n\1 *(?=\n|$)/
+/** The markers of the quotes and list items that a line begins with. */
+const containerMarkers = /^(?:\s*(?:>|(?:[-+*]|\d+[.)])\s))*/
 const fenceLine = /^([\s>]*(?:[-*+] +|\d+\. +)?)(`{3,}|~{3,})([^`]*)$/
 /** A line with only a tag of Hugo, Jekyll or Docusaurus. */
 const generatorTag = /^\s*(\{\{[<%].*[>%]\}\}|\{%.*%\}|\{:.*\}|:::\w*)\s*$/
@@ -26,33 +29,39 @@ export interface ParsedMarkdown {
   readonly lines: readonly number[]
 }
 
+function enforce(path: string, unit: keyof typeof limits, count: number): void {
+  if (count > limits[unit])
+    throw new OpenError(`${path} has more than ${limits[unit]} ${unit}. Split it.`)
+}
+
+function enforceTextLimits(path: string, text: string): void {
+  enforce(path, 'characters', text.length)
+  const lines = text.replace(/;base64,[\w+/]+/g, '').split('\n')
+  enforce(path, 'lines', lines.length)
+  let itemCount = 0
+  for (const line of lines) {
+    enforce(path, 'characters in one line', line.length)
+    const [markers] = containerMarkers.exec(line)!
+    // A level has at most four columns. The exact depth is known only after parsing.
+    enforce(path, 'levels of nesting', markers.length / 4)
+    itemCount += markers.replace(/[\s\d>]/g, '').length
+  }
+  enforce(path, 'list items', itemCount)
+  // A paragraph takes quadratic time, so the squares add up.
+  const counts = text.split(/\n\s*\n/).map((one) => one.replace(/[^*_~`|[\]<]/g, '').length)
+  enforce(path, 'brackets, asterisks, backticks and bars in long paragraphs', Math.hypot(...counts))
+}
+
 /** An annotation after a closing fence becomes part of the block's `meta`. Throws an `OpenError`. */
 export function parseMarkdown(path: string, text: string): ParsedMarkdown {
-  const enforce = (unit: keyof typeof limits, count: number) => {
-    if (count > limits[unit])
-      throw new OpenError(`${path} has more than ${limits[unit]} ${unit}. Split it.`)
-  }
-  enforce('characters', text.length)
+  enforceTextLimits(path, text)
   const source = text.replace(frontMatter, (found) => found.replace(/.+/g, '')).split('\n')
-  enforce('lines', source.length)
-  for (const line of source) {
-    enforce('characters in one line', line.includes('data:image/') ? 0 : line.length)
-    enforce(
-      'levels of nesting',
-      /^(?:\s*(?:>|(?:[-+*]|\d+[.)])\s))*/.exec(line)![0].replace(/[\s\d]/g, '').length / 2,
-    )
-  }
-  for (const paragraph of text.split(/\n\s*\n/))
-    enforce(
-      'brackets, asterisks and bars in one paragraph',
-      paragraph.replace(/[^*_~|[\]<]/g, '').length,
-    )
   const { prepared, lines } = repairFences(source)
   const tree = fromMarkdown(prepared.join('\n'), {
     extensions: [gfm({ singleTilde: false })],
     mdastExtensions: [gfmFromMarkdown()],
   })
-  for (const { depth } of descendants(tree)) enforce('levels of nesting', depth)
+  for (const { depth } of descendants(tree)) enforce(path, 'levels of nesting', depth)
   return { tree, lines }
 }
 

@@ -155,3 +155,23 @@ describe('a course', () => {
     ).toBe(preset)
   })
 })
+
+describe('a pathological page', () => {
+  it.each([
+    ['brackets', `${'['.repeat(3_000)}\n\n`.repeat(100)],
+    ['backticks', '`a` `b`\n'.repeat(10_000)],
+    ['list items', '- a\n'.repeat(10_000)],
+    ['nesting', Array.from({ length: 600 }, (_, n) => `${'  '.repeat(n)}- a\n`).join('')],
+    ['one line', `data:image/${' a'.repeat(100_000)}`],
+  ])('is refused for its %s', (unit, text) => {
+    expect(() => parse(text)).toThrow(unit)
+  })
+
+  it.each([
+    ['columns', `ls "${'a   '.repeat(4_000)}`],
+    ['lines', `if true; then\n${'ls\n'.repeat(3_000)}`],
+    ['substitutions', `ls ${'$('.repeat(9_000)}\nls`],
+  ])('has one command that never ends, with many %s', (_, text) => {
+    expect(commandsOf(blocksOf(fence(text)))).toHaveLength(1)
+  })
+})
