@@ -68,7 +68,8 @@ export function suggestFiles(
     const isChanged = (texts.get(name) ?? text) !== text
     texts.set(name, text)
     const exists = files.has(joinPath(directory, name)) || links.has(name)
-    const isPrinted = /^cat [^<>]*$/.test(commandsIn(blocks, index - 1, index).at(-1) ?? '')
+    const previous = commandsIn(blocks, index - 1, index).at(-1) ?? ''
+    const isPrinted = /^cat [^<>]*$/.test(previous) && previous.includes(baseName(name))
     return { name, origin: (exists && !isChanged) || isPrinted ? 'shown' : 'text' }
   })
 }

@@ -69,6 +69,7 @@ describe('commands', () => {
   it.each([
     ['curl 10.1.2.3 192.168.49.2 127.0.0.1:51234 127.0.0.1:8080', ['10.1.2.3', '51234']],
     ['cat <<E\nimage: <you>/a\nk logs <pod>\nE', ['<you>']],
+    ['curl -m 1 WEB-IP $DB_IP; env | grep MY_IP', ['WEB-IP']],
     ['sort <a >b; echo "<q>a</q> (?<c>d)" >e # <f>', []],
     ['echo "Now try k logs <pod>"', []],
     ['k get svc a-https -o jsonpath={.spec}', []],
@@ -115,6 +116,7 @@ describe('files', () => {
     ['a whole Dockerfile', fence('FROM a\nRUN b') + fence('FROM a'), 'Dockerfile text'],
     ['no fragment', `In a.yml:${fence('replicas: 2', 'yaml')}`, ''],
     ['a change', `old.yml${pod('a')}old.yml${pod('b')}`, 'old.yml shown,old.yml text'],
+    ['the text, after a template', `${fence('cat old.yml')}In a.yml:${pod('a')}`, 'a.yml text'],
     ['a generator', fence('k run a >old.yml') + pod('a') + apply('old.yml'), 'old.yml text'],
   ])('are named by %s', (_, text, expected) => {
     const files = blocksOf(text, { 'one/old.yml': '' }).flatMap(({ file }) => file ?? [])

@@ -20,6 +20,7 @@ const patterns = Object.values({
   'web-xxxx': /(?<![\w$.{-])(?:[\w-]{1,60}-)?(?:x{4,}|X{4,}|xxx(?:\.xxx)+|X(?:\.X){3})[\w-]*/g,
   YOUR_NAME: /(?<![\w${-])(?:YOUR|[Yy]our|REPLACE)[_-][\w-]+(?![\w=])/g,
   'web-*****': /(?<=[ /])[\w-]{1,60}-\*{3}[*-]*/g,
+  POD_IP: /(?<=\b(?:curl|wget|ping|nc)(?: [^|;&\n]{0,60})?[ /])[A-Z]+[_-]IP\b/g,
   MY_POD:
     /(?<=\b(?:logs|exec|-it|pods?|nodes?|deployment|service)[ /])[A-Z]+[_-][A-Z_-]+(?![\w=-])/g,
   '...': /(?<= )(?:\.{3}|…)(?= |$)/g,
