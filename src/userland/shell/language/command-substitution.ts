@@ -19,13 +19,14 @@ export function* substituteCommand(shell: Shell, { script }: CommandExpansionPar
   from.retain()
   to.retain()
   const source = script.source === undefined ? shell.source : new Source(script.source)
-  const child = fork(
-    shell,
-    (subshell) => subshell.withSource(source, () => subshell.run(script.commands)),
-    {
-      streams: [[1, to]],
-    },
-  )
+  const run = (subshell: Shell) => {
+    // Unlike the other shells, bash turns `set -e` off in a substitution.
+    const { dialect, options } = subshell
+    if (dialect === 'bash' && !options.has('inherit_errexit') && !options.has('posix'))
+      options.delete('errexit')
+    return subshell.withSource(source, () => subshell.run(script.commands))
+  }
+  const child = fork(shell, run, { streams: [[1, to]] })
   to.release()
   let bytes = ''
   for (;;) {

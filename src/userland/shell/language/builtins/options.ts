@@ -80,6 +80,7 @@ const shellOptions = [
   'expand_aliases',
   'extglob',
   'globstar',
+  'inherit_errexit',
   'lastpipe',
   'nocaseglob',
   'nocasematch',
