@@ -1,6 +1,6 @@
 import type { ClusterSpec } from '../../lab/spec/spec'
 import type { FileList } from '../../userland/files/build'
-import { hostsText } from '../../userland/files/machine-files'
+import { hostsText, packageIndexPath } from '../../userland/files/machine-files'
 import { newFile } from '../../userland/files/node'
 import { masterIp } from '../addresses'
 
@@ -14,13 +14,15 @@ export function killercodaFiles(spec: ClusterSpec, node: { name: string; ip: str
     '/etc/hosts': `${hostsText(node.name)}${master}\thost01\n`,
     // The browser's localhost is the first master. Unlike its address, it also has forwarded ports.
     '/etc/killercoda/host': `http://${node.ip === master ? 'localhost' : node.ip}:PORT\n`,
+    // Scenarios install packages without `apt-get update`.
+    [packageIndexPath]: '',
     '/usr/local/bin/launch.sh': script(`echo Waiting for Kubernetes to start...
 until kubectl get nodes 2>&1 | grep -qw Ready; do sleep 1; done
 echo Kubernetes started`),
     '/usr/local/bin/minikube': script(`case $1 in
 ip) echo ${master};;
 start) launch.sh;;
-*) echo 'This is a kubeadm cluster, so only "minikube ip" and "minikube start" are simulated.' >&2; exit 127;;
+*) echo 'This is a kubeadm cluster, so Kubarium simulates only "minikube ip" and "minikube start".' >&2; exit 127;;
 esac`),
   }
 }

@@ -10,6 +10,7 @@ it.each([
   ['ssh root@host01 hostname', /^controlplane\n$/],
   ['launch.sh; minikube ip', /Kubernetes started\n172.30.1.2\n$/],
   ["sed 's/PORT/30080/' /etc/killercoda/host", /^http:..localhost:30080\n$/],
+  ['apt install -y traceroute', '1 newly installed'],
   ['ip route', /^default via 172.30.1.1 /],
   ['ping -c1 fd00:172:30::202', / 0% packet loss/],
   ['kubeadm token create --print-join-command', /^kubeadm join 172.30.1.2:6443 /],

@@ -165,3 +165,7 @@ function buildInstalledTree(
   if (!tree.entries.has('tmp')) tree.entries.set('tmp', newDirectory({ mode: 0o1777 }))
   return tree
 }
+
+/** The package index that `apt-get update` writes. No package can be installed without it. */
+export const packageIndexPath =
+  '/var/lib/apt/lists/deb.debian.org_debian_dists_stable_main_binary-amd64_Packages'

@@ -1,14 +1,12 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { packageIndexPath } from '../../files/machine-files'
 import { reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { newLineReader } from '../servers/lines'
 import { guessedPackageNotices, packagePrograms, packageVersion } from './contents'
 import { installPrograms } from './install'
 
-/** The package index that `apt-get update` writes. No package can be installed without it. */
-const packageIndexPath =
-  '/var/lib/apt/lists/deb.debian.org_debian_dists_stable_main_binary-amd64_Packages'
 const readingListsOutput =
   'Reading package lists...\nBuilding dependency tree...\nReading state information...\n'
 
