@@ -23,14 +23,16 @@ const recordedLineMax = 300
 /** Root on a machine has all 41 of Linux's capabilities. */
 const allCapabilities = 2 ** 41 - 1
 
-export interface LineRecording extends CommandRecording {
-  /** Records that the line has reached something that isn't simulated. */
+export interface GapRecording {
+  /** Records that a line has reached something that isn't simulated. */
   noteGap(message: string): void
 }
 
+export type LineRecording = CommandRecording & GapRecording
+
 /** Receives the commands that the user runs, for the checks of lessons. */
 export interface CommandRecorder {
-  recordProgram(args: readonly string[], line?: LineRecording): CommandRecording
+  recordProgram(args: readonly string[], line?: GapRecording): CommandRecording
   recordLine(line: string): LineRecording
 }
 
@@ -64,8 +66,8 @@ export class HostComputer implements Computer {
   readonly adviceForMissing: Computer['adviceForMissing']
   readonly #env: ProcessEnv
   readonly #commands: CommandRecorder
-  /** The line that each interactive shell is running, by its PID. */
-  readonly #lines = new Map<number, LineRecording>()
+  /** The line that each interactive shell or `ssh` command is running, by its PID. */
+  readonly #lines = new Map<number, GapRecording>()
   readonly #programs: { readonly [name: string]: Program }
 
   constructor(env: ProcessEnv, options: HostOptions) {
@@ -141,12 +143,23 @@ export class HostComputer implements Computer {
   }
 
   noteMissingProgram(name: string): void {
-    const message = this.adviceForMissing?.(name) ?? `This simulated computer has no ${name}.`
+    // A stray option or line of YAML is a mistake on any computer.
+    if (!/^[a-z/][\w./+-]*$/.test(name)) return
+    this.noteGap(this.adviceForMissing?.(name) ?? `This simulated computer has no ${name}.`)
+  }
+
+  noteGap(message: string): void {
     this.#lineOf(this.processes.current?.pid ?? 0)?.noteGap(message)
   }
 
+  /** Passes on the gaps that a process and its descendants reach, until it exits. */
+  recordGaps(pid: number, recording: GapRecording): void {
+    this.#lines.set(pid, recording)
+    this.processes.find(pid)?.exited.onDone(() => this.#lines.delete(pid))
+  }
+
   /** Returns the typed line of the nearest shell among a process and its ancestors. */
-  #lineOf(pid: number): LineRecording | undefined {
+  #lineOf(pid: number): GapRecording | undefined {
     const parent = this.processes.find(pid)?.parent
     return this.#lines.get(pid) ?? (parent ? this.#lineOf(parent) : undefined)
   }

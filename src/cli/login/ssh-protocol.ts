@@ -24,4 +24,5 @@ export type SshInput =
 export type SshOutput =
   | EditorFrame
   | { readonly type: 'bytes'; readonly stream: 'stdout' | 'stderr'; readonly bytes: string }
-  | { readonly type: 'exit'; readonly code: number }
+  /** `gap` is the first thing that the session reached and that isn't simulated. */
+  | { readonly type: 'exit'; readonly code: number; readonly gap?: string }

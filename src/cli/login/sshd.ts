@@ -55,8 +55,12 @@ export class Sshd implements Process {
     const { input, output, errors, terminal: pty } = streams
     const bridge = new EditorBridge(send)
     if (pty) editorBridges.set(pty, bridge)
+    let gap: string | undefined
     const process = computer.processes.start({
-      program: computer.program('bash') as Program,
+      program(shell) {
+        computer.recordGaps(shell.pid, { noteGap: (message) => (gap ??= message) })
+        return (computer.program('bash') as Program)(shell)
+      },
       args: command === undefined ? ['-bash'] : ['bash', '-c', command],
       variables: new Map([
         ['HOME', '/root'],
@@ -91,7 +95,7 @@ export class Sshd implements Process {
     }
     client.onClose = () => streams.hangUp()
     process.exited.onDone((code) => {
-      send({ type: 'exit', code })
+      send({ type: 'exit', code, ...(gap && { gap }) })
       if (client.open) client.close()
     })
   }

@@ -2,7 +2,7 @@ import { findGap } from '../../lab/inspections/gaps'
 import { splitWords } from '../../lab/lesson-checks/words'
 import { type Bytes, textOf } from '../../std/bytes'
 import type { CommandRecording } from '../../userland/shell/process'
-import type { CommandRecorder, LineRecording } from '../login/host-computer'
+import type { CommandRecorder, GapRecording, LineRecording } from '../login/host-computer'
 import { LineLog } from './line-log'
 
 /** The number of different programs, and of typed lines, that are kept. The oldest are dropped. */
@@ -33,14 +33,23 @@ export class CommandLog implements CommandRecorder {
     this.#lines = new Map()
   }
 
-  recordProgram([path = '', ...args]: readonly string[], line?: LineRecording): CommandRecording {
+  recordProgram([path = '', ...args]: readonly string[], line?: GapRecording): CommandRecording {
     const words = [path.slice(path.lastIndexOf('/') + 1), ...args]
-    // A log may quote a guess, which says nothing about the command that prints it.
-    const runsOther = args.includes('exec') || args.includes('run')
-    return record(this.#programs, words, ({ code, output }) => {
-      const gap = (code !== 0 || runsOther) && findGap(output, code)
-      if (gap) line?.noteGap(textOf(gap))
+    const noteGap = (output: Bytes, code: number) => {
+      const gap = line && findGap(output, code)
+      if (gap) line.noteGap(textOf(gap))
+    }
+    const recording = record(this.#programs, words, ({ code, output }) => {
+      if (code !== 0) noteGap(output, code)
     })
+    // A log may quote a guess, which says nothing about the command that prints it.
+    if (!args.includes('exec') && !args.includes('run')) return recording
+    // A guessed program may never end.
+    const write = (bytes: Bytes) => {
+      recording.write(bytes)
+      noteGap(bytes, 0)
+    }
+    return { ...recording, write }
   }
 
   recordLine(line: string): LineRecording {

@@ -75,7 +75,10 @@ export function ssh(env: ProcessEnv): Program {
           yield* process.errors.write(`ssh: ${yield* describeFailure(process, host, output)}\n`)
           return 255
         }
-        if (output.type === 'exit') return output.code
+        if (output.type === 'exit') {
+          if (output.gap) process.computer.noteGap?.(output.gap)
+          return output.code
+        }
         if (output.type === 'edit') openEditor(output.edit)
         else if (output.type === 'editOver') remoteEdit?.close()
         else

@@ -75,6 +75,8 @@ export interface Computer {
   recordProgram?(args: readonly string[], pid: number): CommandRecording
   /** Records that the current process has called a program that a real computer may have. */
   noteMissingProgram?(name: string): void
+  /** Records that the current process has reached something else that isn't simulated. */
+  noteGap?(message: string): void
   /** Like `recordProgram`, for a whole line that the user has typed. */
   recordLine?(line: string): CommandRecording
   /**

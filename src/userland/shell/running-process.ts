@@ -8,6 +8,7 @@ import { Meter } from './cpu/meter'
 import { PauseLengths, shortPause } from './cpu/pause-lengths'
 import type { Namespaces } from './namespaces'
 import {
+  type CommandRecording,
   type Computer,
   keepRunning,
   type OpenFiles,
@@ -50,6 +51,8 @@ export class RunningProcess implements Process, Waiter<unknown> {
    * process.
    */
   readonly exited = new Future<number>()
+  /** One for each `exec`. They finish first, so that sshd knows their gaps at the exit. */
+  #recordings: CommandRecording[] | undefined
   /** The signal that terminated the process. Undefined while it runs, and after a normal exit. */
   terminatedBy: Signal | undefined
   /** Whether the process has called `compute`, whose duration a replay can't reproduce. */
@@ -226,7 +229,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
       output: new TeeOutput(output, recording),
       errors: new TeeOutput(errors, recording),
     }
-    this.exited.onDone((code) => recording.finish(code))
+    this.#recordings = [...(this.#recordings ?? []), recording]
   }
 
   /**
@@ -428,6 +431,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
 
   #end(code: number): void {
     if (this.#work) this.computer.cgroup?.cancel(this.#work)
+    for (const recording of this.#recordings?.splice(0) ?? []) recording.finish(code & 255)
     this.exited.resolve(code & 255)
   }
 }

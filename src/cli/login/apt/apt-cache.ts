@@ -85,7 +85,7 @@ export function* aptCache(process: Process): Task<number> {
   const [verb = '', ...names] = operandsOf(process)
   const query = queries.get(verb)
   if (!query) {
-    yield* process.errors.write('kubarium: apt-cache supports madison, policy and show.\n')
+    yield* process.errors.write('Kubarium simulates only apt-cache madison, policy and show.\n')
     return errorExitCode
   }
   if (verb === 'list') yield* process.print('Listing... Done\n')
@@ -108,7 +108,7 @@ export function* aptMark(process: Process): Task<number> {
     return 0
   }
   if (verb !== 'hold' && verb !== 'unhold') {
-    yield* process.errors.write('kubarium: apt-mark supports hold, unhold and showhold.\n')
+    yield* process.errors.write('Kubarium simulates only apt-mark hold, unhold and showhold.\n')
     return errorExitCode
   }
   const isHeld = verb === 'hold'

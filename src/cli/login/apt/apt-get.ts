@@ -71,7 +71,7 @@ function* update(process: Process): Task<number> {
   } else files.remove(packageListPath)
   const code = yield* debianAptGet(process)
   if (isKnown || url === undefined) return code
-  const note = `kubarium: only ${kubernetesRepository}/ is simulated.`
+  const note = `Kubarium simulates only the repository ${kubernetesRepository}/`
   return yield* fail(
     process,
     `The repository '${url}  Release' does not have a Release file.\n${note}`,

@@ -112,7 +112,7 @@ function* preflight({ call, client, configuration }: PhaseData): Task<void> {
 
 function assertSimulated(version: string): void {
   if (releases.includes(version)) return
-  throw new CliFailure(`kubarium: the simulated releases are ${releases.join(' and ')}`)
+  throw new CliFailure(`Kubarium simulates only the releases ${releases.join(' and ')}`)
 }
 
 /** Runs `kubeadm upgrade node`, which brings a node to the version in `kubeadm-config`. */
