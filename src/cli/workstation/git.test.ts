@@ -60,6 +60,7 @@ it('clones by commit, and requests only the rest after a rate limit', async () =
 
 it.each([
   ['git clone git@github.com:me/mirror && mirror/start', 0, "Cloning into 'mirror'..."],
+  ['git clone --filter=blob:none https://github.com/me/shop c', 0, "doesn't simulate --filter"],
   ['git clone https://github.com/me/shop /etc', 128, 'is not an empty directory'],
   ['git clone -b old https://github.com/me/shop', 128, "branch doesn't exist"],
   ['git clone https://git.example/me/shop', 127, 'Use a public GitHub repository'],

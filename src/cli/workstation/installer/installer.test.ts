@@ -43,7 +43,7 @@ kubectl create ingress web --rule "web.127.0.0.1.nip.io/*=web:8080"; minikube tu
     expect(run('kubectl get svc/web ing/web')).toMatch(/ 127\.0\.0\.1 .* 192\.168\.49\.2 /s)
     expect(run('curl web.127.0.0.1.nip.io')).toContain(welcome)
     expect(run('curl localhost:8080')).toContain(welcome)
-    expect(run('minikube tunnel')).toContain('already running')
+    expect(run('minikube tunnel --cleanup')).toMatch(/simulate --cleanup.*already running/s)
     expect(run('kill %1; wait; kubectl get svc web')).toContain('<pending>')
     run('xdg-open http://web.127.0.0.1.nip.io; sleep 1')
     expect(JSON.stringify(cluster.physicalState().browser)).toContain('needs minikube tunnel')
@@ -64,7 +64,9 @@ kubectl create ingress web --rule "web.127.0.0.1.nip.io/*=web:8080"; minikube tu
 
   it('adds, stops, starts and deletes a worker', () => {
     const workers = 'kubectl get node -l minikube.k8s.io/primary=false'
-    expect(run(`minikube node add; ${workers}`)).toMatch(/minikube-m02 +Ready/)
+    expect(run(`minikube node add --worker=false; ${workers}`)).toMatch(
+      /minikube-m02 +Ready.*simulate --worker=false/s,
+    )
     expect(run('minikube ip')).toBe('192.168.49.2\n')
     expect(run('minikube node stop m02; minikube status')).toContain('Worker\nhost: Stopped')
     expect(run('minikube node start m02; minikube ssh -p minikube -n m02 hostname')).toMatch(
@@ -130,7 +132,7 @@ kubectl patch ingress web --subresource status -p 'status: {loadBalancer: {ingre
   })
 
   it('creates the running cluster again, but needs another run after `delete`', () => {
-    expect(type(twoNodes).exitCode).toBe(0)
+    expect(type(twoNodes.replace('--config', '--wait 1m --config')).exitCode).toBe(0)
     expect(run('kind get kubeconfig > k; kubectl --kubeconfig k get svc')).toContain('web')
     expect(run('kind delete cluster; kind get clusters')).toMatch(/as off.*No kind clusters found/s)
     expect(type(twoNodes).exitCode).toBe(1)

@@ -26,6 +26,7 @@ const usage = `This is Kubarium's stand-in for kind. It acts on the simulated cl
 
 const clusterFlags = defineFlags({ string: 'kubeconfig n|name' })
 const kubeconfigFlags = [...clusterFlags, ...defineFlags({ bool: 'internal' })]
+/** `--wait` needs no notice, because `create cluster` always waits until the nodes are Ready. */
 const unsimulatedFlags = ['image', 'internal', 'retain', 'verbosity']
 
 const kind: Cli<Command<InstallerCall>> = {
