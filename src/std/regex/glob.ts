@@ -21,6 +21,16 @@ export function globMatcher(pattern: string): TextTest {
   return wholeMatcher(source.replaceAll('[\\^', '[^'), false)
 }
 
+/** Compiles a pattern for paths, in which only `**` matches a slash. It ignores letter case. */
+export function pathMatcher(pattern: string): TextTest {
+  const source = pattern.replace(/\*{2,}\/?|\*|[^*]+/g, (token) => {
+    if (!token.startsWith('*')) return quoteMeta(token)
+    if (token === '*') return '[^/]*'
+    return token.endsWith('/') ? '(?:.*/)?' : '.*'
+  })
+  return wholeMatcher(source, true)
+}
+
 /** Compiles a SQL `LIKE` pattern, with `%` and `_`, to a predicate on whole strings. */
 export function likeMatcher(pattern: string, ignoreCase: boolean): TextTest {
   return wholeMatcher(quoteMeta(pattern).replaceAll('%', '.*').replaceAll('_', '.'), ignoreCase)

@@ -1,4 +1,4 @@
-import { parseDocument } from 'yaml'
+import { parse } from 'yaml'
 import { presets, specOf } from '../../lab/spec/presets'
 import { type ClusterSpec, defaultSpec } from '../../lab/spec/spec'
 import { joinPath } from '../../std/go-path'
@@ -31,10 +31,7 @@ export function readWorkshop(source: WorkshopFiles, scenario: string | undefined
 
 function readSettings(source: WorkshopFiles, file: string): Settings {
   const fail = (problem: string) => new OpenError(`In ${file}, ${problem}.`)
-  const document = parseDocument(readText(source, file))
-  const [error] = document.errors
-  if (error) throw fail(`correct the YAML: ${error.message.replace(/:\n.*/s, '')}`)
-  const fields: unknown = document.toJS() ?? {}
+  const fields = parseYaml(file, readText(source, file)) ?? {}
   if (!isPlainObject(fields)) throw fail('write fields such as "preset: minikube"')
   const { preset, pages, setup, ...others } = fields
   const [unknown] = Object.keys(others)
@@ -42,13 +39,23 @@ function readSettings(source: WorkshopFiles, file: string): Settings {
   const id = presets.find((one) => one.id === String(preset).toLowerCase())?.id
   if (preset !== undefined && !id)
     throw fail(`"${preset}" is no preset. Use one of ${presets.map((one) => one.id).join(', ')}`)
-  if (pages !== undefined && !Array.isArray(pages)) throw fail('pages must be a list of files')
+  if (pages !== undefined && !(Array.isArray(pages) && pages.length > 0))
+    throw fail('pages must be a list of files')
   return {
     preset: id,
     pages: pages?.map((path, index) =>
       requireFile(source, { file, field: `pages[${index}]` }, path),
     ),
     setup: setup === undefined ? undefined : requireFile(source, { file, field: 'setup' }, setup),
+  }
+}
+
+function parseYaml(file: string, text: string): unknown {
+  try {
+    return parse(text, { logLevel: 'error' })
+  } catch (error) {
+    const reason = (error as Error).message.replace(/:\n.*/s, '')
+    throw new OpenError(`In ${file}, correct the YAML: ${reason}.`)
   }
 }
 

@@ -2,6 +2,7 @@
 import { joinPath } from '../../std/go-path'
 import { compareNaturally } from '../../std/natural-order'
 import { isPlainObject } from '../../std/plain-object'
+import { pathMatcher } from '../../std/regex/glob'
 import { OpenError } from '../../transfer/app/limits'
 import { baseName, isBelow, parentOf } from '../../transfer/app/paths'
 import { readText, readTextOrNone } from './files'
@@ -10,9 +11,11 @@ import type { Asset, Workshop, WorkshopFiles, WorkshopPage } from './workshop'
 
 type Fields = { readonly [field: string]: unknown }
 
-/** More wildcards in one pattern could take exponential time to match. */
-const wildcardsMax = 6
+/** The total length of the assets' patterns, each of which is matched against every file. */
+const patternCharactersMax = 1_000
 const assetsMax = 2_000
+/** Killercoda's names have the number, and Katacoda's cluster always had two nodes. */
+const twoNodeImage = /2-?nodes|^kubernetes($|-cluster|:)/
 
 const fieldsOf = (value: unknown): Fields => (isPlainObject(value) ? value : {})
 const listOf = (value: unknown): readonly Fields[] =>
@@ -33,6 +36,8 @@ export function readScenario(source: WorkshopFiles, scenario: string): Workshop 
   const file = findFile(source, joinPath(scenario, 'index.json')) ?? ''
   const index = parseIndex(file, readText(source, file))
   const details = fieldsOf(index.details)
+  if (!Array.isArray(details.steps ?? []))
+    throw new OpenError(`In ${file}, details.steps must be a list.`)
   const pageOf = (fields: Fields, field: string, title: string): WorkshopPage => {
     const path = (key: string) =>
       requireFile(source, { file, field: `${field}.${key}` }, fields[key])
@@ -61,7 +66,7 @@ export function readScenario(source: WorkshopFiles, scenario: string): Workshop 
     ...source,
     title: stringOf(index.title) || baseName(scenario) || source.name,
     preset: 'killercoda',
-    workers: /2-?nodes|^kubernetes(-cluster.*|:.*)?$/.test(image) ? 1 : 0,
+    workers: twoNodeImage.test(image) ? 1 : 0,
     pages,
     scenario,
     assets: readAssets({ ...source, warnings }, file, fieldsOf(details.assets)),
@@ -83,39 +88,33 @@ function parseIndex(file: string, text: string): Fields {
   }
 }
 
-/** Adds a warning for each pattern that matches nothing. */
+/** Adds a warning for each entry that matches nothing. */
 function readAssets(
-  { files, warnings }: WorkshopFiles & { readonly warnings: string[] },
+  source: WorkshopFiles & { readonly warnings: string[] },
   file: string,
   hosts: Fields,
 ): readonly Asset[] {
   const directory = joinPath(parentOf(file), 'assets')
-  const paths = [...files.keys()].filter((path) =>
-    isBelow(path.toLowerCase(), directory.toLowerCase()),
-  )
   const assets: Asset[] = []
+  let patternCharacters = 0
   for (const [host, entries] of Object.entries(hosts)) {
     for (const entry of listOf(entries)) {
-      const pattern = joinPath(stringOf(entry.file))
+      const pattern = joinPath(stringOf(entry.file).replaceAll('\\', '/'))
       const subject = `In ${file}, the asset ${pattern}`
       if (/^(\/|\.\.(\/|$))/.test(pattern))
         throw new OpenError(`${subject} is outside the folder assets. Move the file into it.`)
-      if (pattern.split(/\*+/).length > wildcardsMax + 1)
-        throw new OpenError(`${subject} has more than ${wildcardsMax} wildcards. Use fewer.`)
-      const matcher = globPattern(pattern)
-      const found = paths.filter((path) => matcher.test(path.slice(directory.length + 1)))
-      if (found.length === 0) warnings.push(`${subject} matches no file in the folder assets.`)
+      if (pattern.includes('*')) patternCharacters += pattern.length
+      if (patternCharacters > patternCharactersMax)
+        throw new OpenError(`In ${file}, the assets have too many wildcards. Use fewer.`)
+      const found = matchFiles(source, directory, pattern)
+      if (found.length === 0)
+        source.warnings.push(`${subject} matches no file in the folder assets.`)
+      // A relative target is in root's home directory.
       const target = stringOf(entry.target).replace(/^(~|(?!\/))/, '/root/')
-      for (const path of found) {
-        const name = pattern.includes('*') ? path.slice(directory.length + 1) : pattern
-        const chmod = stringOf(entry.chmod) || undefined
-        assets.push({
-          path,
-          target: joinPath(target, name),
-          chmod,
-          isOnWorker: /host02|node01/.test(host),
-        })
-      }
+      const chmod = stringOf(entry.chmod) || undefined
+      const isOnWorker = /host02|node01/.test(host)
+      for (const { path, name } of found)
+        assets.push({ path, target: joinPath(target, name), chmod, isOnWorker })
       if (assets.length > assetsMax)
         throw new OpenError(`${file} has more than ${assetsMax} assets. Use fewer.`)
     }
@@ -123,11 +122,16 @@ function readAssets(
   return assets
 }
 
-/** On Killercoda, a lone `*` also matches the files of subdirectories. */
-function globPattern(glob: string): RegExp {
-  const source = (glob === '*' ? '**' : glob).replace(/\*{2,}\/?|\W/g, (token) => {
-    if (!token.startsWith('*')) return `\\${token}`
-    return token === '*' ? '[^/]*' : token.endsWith('/') ? '(?:.*/)?' : '.*'
-  })
-  return new RegExp(`^${source}$`, 'i')
+/** Returns the files that a name or a pattern selects, each with its `name` below the directory. */
+function matchFiles(source: WorkshopFiles, directory: string, pattern: string) {
+  if (!pattern.includes('*')) {
+    const path = findFile(source, joinPath(directory, pattern))
+    return path ? [{ path, name: pattern }] : []
+  }
+  // On Killercoda, a lone `*` also matches the files of subdirectories.
+  const matches = pathMatcher(pattern === '*' ? '**' : pattern)
+  return [...source.files.keys()]
+    .filter((path) => isBelow(path.toLowerCase(), directory.toLowerCase()))
+    .map((path) => ({ path, name: path.slice(directory.length + 1) }))
+    .filter(({ name }) => matches(name))
 }
