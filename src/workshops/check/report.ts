@@ -13,7 +13,7 @@ export interface CommandReport extends Judgment {
   readonly file: string
   readonly line: number
   readonly command: string
-  /** For a failure, the latest earlier command or script that couldn't run, as `FILE:LINE`. */
+  /** For a failure, an earlier script or command that couldn't run, as `FILE` or `FILE:LINE`. */
   readonly mayFollowFrom?: string | undefined
 }
 
@@ -39,6 +39,9 @@ export interface WorkshopReport {
 
 export const reportNote =
   '"ok" means only that the command succeeded. Its output wasn\'t compared with the text, and steps in prose weren\'t done.'
+
+export const describeCause = (place: string): string =>
+  `This may follow from ${place}, which didn't run in full.`
 
 export const hasFailure = ({ commands, checks }: WorkshopReport): boolean =>
   commands.some(({ verdict }) => verdict === 'failed') ||
@@ -67,7 +70,7 @@ export function formatReport(report: WorkshopReport): string {
         entry(
           `${file}:${line}: ${verdict}: ${command.replace(/\n.*/s, ' …')}`,
           detail,
-          mayFollowFrom && `This may follow from ${mayFollowFrom}, which didn't run in full.`,
+          mayFollowFrom && describeCause(mayFollowFrom),
         ),
       ),
     checks.map(({ step, before, after, detail }) =>

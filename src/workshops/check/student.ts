@@ -138,7 +138,7 @@ export class Student {
   }
 
   /** Types a line. If it keeps running, it keeps a terminal until `stopCommands`. */
-  async type(line: string): Promise<TypedOutcome> {
+  async type(line: string, limit = limitFor(line)): Promise<TypedOutcome> {
     if (!this.#terminal || this.#terminal.hasEnded) this.#terminal = new Terminal(this.#cluster)
     const main = this.#terminal
     const isEndless = keepsRunning(line)
@@ -151,7 +151,7 @@ export class Student {
       )
     const wasRemote = main.isRemote
     const terminal = isBeside ? new Terminal(this.#cluster) : main
-    const outcome = await terminal.type(line, isEndless ? startLimit : limitFor(line))
+    const outcome = await terminal.type(line, isEndless ? startLimit : limit)
     const isFree = outcome.code !== undefined || (wasRemote && !isEndless && (await main.press()))
     if (isBeside || !isFree) this.#busyTerminals.push(terminal)
     if (!isBeside && !isFree) this.#terminal = undefined

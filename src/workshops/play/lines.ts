@@ -45,7 +45,9 @@ let sessionCount = 0
 
 /** Runs a line to its end. `code` is undefined if it was stopped after `lineMinutesMax`, or canceled. */
 export async function runLine(lab: LabChannel, line: string): Promise<LineOutcome> {
-  const started = await startLine(lab, `workshop-${++sessionCount}`, line)
+  // A reload resets the count, and may have left an earlier session busy.
+  const { lastId } = await readLines(lab)
+  const started = await startLine(lab, `workshop-${lastId}-${++sessionCount}`, line)
   const outcome = await started.wait(`${lineMinutesMax}m`)
   await started.stop()
   return outcome
@@ -57,11 +59,14 @@ export const plainOutput = (output: string): string =>
   output.replace(/\x1b(\[[\d;?]*[A-Za-z]|\(B)|\r/g, '')
 
 const excerptLinesMax = 3
-const excerptLengthMax = 400
+const excerptLineLengthMax = 400
+const errorLine = /^(error\b|fail|❌|✗|The \w+ "[^"]*" is invalid)/i
 
-/** Returns the last lines of a command's output, where its error usually is. */
-export const excerptOf = (output: string): string =>
-  (plainOutput(output).match(/\S.*/g) ?? [])
-    .slice(-excerptLinesMax)
-    .join('\n')
-    .slice(0, excerptLengthMax)
+/** Returns the last lines of a command's output. If they have no error, an earlier one comes first. */
+export function excerptOf(output: string): string {
+  const lines: readonly string[] = plainOutput(output).match(/\S.*/g) ?? []
+  const last = lines.slice(-excerptLinesMax)
+  const error = lines.findLast((line) => errorLine.test(line))
+  const excerpt = error && !last.includes(error) ? [error, '…', ...last.slice(-1)] : last
+  return excerpt.map((line) => line.slice(0, excerptLineLengthMax)).join('\n')
+}
