@@ -175,9 +175,13 @@ class Check {
     const commands = commandsOf([block])
     const isApplied = file && page.verify && isSolution(block, blocks)
     if (file && (file.origin === 'text' || isApplied)) {
-      if (this.#workshop.scenario === undefined) await this.#student.leaveShell()
+      if (!this.#student.isOnNode) await this.#student.leaveShell()
       await this.#student.type(saveCommand(file.name, text))
     }
+    if (isApplied)
+      this.#report.warnings.push(
+        `${page.path}:${block.line}: The check applied this manifest, although no command does.`,
+      )
     if (isApplied && (await this.#student.type(`kubectl apply -f ${file.name}`)).code !== 0)
       this.#skipped = `${page.path}:${block.line}`
     // Some authors show a transcript, and then the same command with a button.

@@ -58,6 +58,11 @@ export class Student {
     return this.#cluster.lab
   }
 
+  /** Whether the terminal is in a shell that `ssh` has opened. */
+  get isOnNode(): boolean {
+    return this.#terminal?.isRemote === true && firstWord(this.#opener) === 'ssh'
+  }
+
   close(): void {
     this.#cluster.close()
   }

@@ -7,7 +7,7 @@ const promptForms = Object.values({
   '[me@host ~]#': /\[?[\w.-]+@[\w.-][^$#]*[$#]/,
   'host:~$': /[\w.-]+:[~/](?!\/)[\w./-]*[$#]/,
   'host ~ $': /(?!echo|grep|printf)[a-z~/][\w./-]* (?:[~/]\S* )?[$➜](?= +[a-z./])/,
-  '/ #': /~ #|\/[\w/-]* #/,
+  '/ #': /~ #|\/(?!\S*bin\/)[\w/-]* #/,
   'bash-5.2#': /(?:ba)?sh-[\d.]+[$#]/,
 })
 export const prompt = new RegExp(

@@ -1,8 +1,10 @@
 // Puts a workshop's files on the user's computer.
+
 import type { DirectoryFile } from '../../lab/inspections/charts'
 import type { LabChannel } from '../../lab/lab'
 import { bytesOf, fromByteArray } from '../../std/bytes'
 import { formatCommandLine } from '../../std/command-line'
+import { decodeHead } from '../../std/decode-text'
 import { joinPath } from '../../std/go-path'
 import { isBelow, parentOf } from '../../transfer/app/paths'
 import { isMarkdown, isPicture, readTextOrNone } from '../format/files'
@@ -56,13 +58,19 @@ function runFiles(workshop: Workshop): readonly DirectoryFile[] {
         named.has(path) || (isBelow(path, scenario) && !isMarkdown(path) && !isPicture(path)),
     )
     .map(([name, content]) => {
-      const isParsed = scripts.has(name) || /(\.(env|json|sh|tpl|ya?ml)|Dockerfile)$/i.test(name)
+      const isParsed =
+        scripts.has(name) ||
+        hasShebang(content) ||
+        /(\.(env|json|sh|tpl|ya?ml)|Dockerfile)$/i.test(name)
       return {
         name,
         data: (isParsed && bytesOf(readTextOrNone(workshop, name))) || fromByteArray(content),
       }
     })
 }
+
+const hasShebang = (content: Uint8Array): boolean =>
+  decodeHead(new Uint8Array(content.subarray(0, 8)).buffer).startsWith('#!')
 
 function copyCommand(workshop: Workshop, { path, target, chmod, isOnWorker }: Asset): string {
   const write = [

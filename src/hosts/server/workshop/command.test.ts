@@ -143,7 +143,7 @@ describe('a scenario', () => {
       ...Object.fromEntries(checks.map(([script], step) => [`${step}.sh`, script])),
       'index.json': index(details, '2nodes'),
       '0.md': '```yaml\napiVersion: v1\nkind: Namespace\nmetadata:\n  name: shop\n```',
-      'assets/greet': '#!/bin/sh\necho hello\n',
+      'assets/greet': '\ufeff#!/bin/sh\r\ntrue\r\n',
       'b.sh': 'kubectl run py --image python -- sleep 1d; until [ -f go ]; do sleep 1; done',
       'f.sh': `greet && touch go; ${download}`,
       'a.md': page(...commands.map(([command]) => command)),
@@ -162,6 +162,10 @@ describe('a scenario', () => {
     expect(report.checks.map(({ after }, step) => [checks[step]![0], after])).toEqual(checks)
   })
 
+  it('says that it applied a manifest without a command', () => {
+    expect(report.warnings).toEqual([expect.stringContaining('0.md:2: The check applied')])
+  })
+
   it('has the files of its own repository, but no other downloads', () => {
     expect(report.commands.map(({ command, verdict }) => [command, verdict])).toEqual(commands)
   })
@@ -170,4 +174,15 @@ describe('a scenario', () => {
     const failure = { detail: 'error: early\n…\n5', mayFollowFrom: 'f.sh' }
     expect(report.commands.at(-1)).toMatchObject(failure)
   })
+})
+
+it('reports of the example what the guide says', async () => {
+  const { code, stdout } = await check(import.meta.dirname, '../../../workshops/example')
+  const guide = fs.readFileSync(
+    new URL('../../../../docs/teach/workshops.md', import.meta.url),
+    'utf8',
+  )
+  const entry = /^\S+\.md:\d+: .*/gm
+  expect([code, stdout.match(entry)]).toEqual([0, guide.match(entry)])
+  expect(stdout).not.toContain('stand-in')
 })
