@@ -1,5 +1,6 @@
 import { Suspense, useEffect } from 'react'
 import { lazyComponent } from '../base/loading/lazy-component'
+import { servedWorkshops } from '../lessons/workshop/served'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { openKubectlBridge } from '../session/engine/kubectl-bridge'
 import { usePage, useSession } from '../session/owners/contexts'
@@ -12,6 +13,7 @@ import { whenUp } from './when-up'
 const HomeworkDialogs = lazyComponent(() => import('../lessons/homework/homework-dialogs'))
 const LearnDialog = lazyComponent(() => import('../lessons/learn/learn-dialog'))
 const WorkshopDialog = lazyComponent(() => import('../lessons/workshop/open-dialog'))
+const ServedOffer = lazyComponent(() => import('../lessons/workshop/served-offer'))
 const CompareDialog = lazyComponent(() => import('../runs/compare/compare-dialog'))
 
 /** The dialogs, links and files that start, save or share a run, and the offline support. */
@@ -29,6 +31,7 @@ export function RunOverlays() {
   return (
     <>
       <NewVersion />
+      <Suspense>{servedWorkshops().length > 0 && <ServedOffer />}</Suspense>
       <Suspense>{dialog === 'compare' && <CompareDialog />}</Suspense>
       <Suspense>{dialog === 'workshop' && <WorkshopDialog />}</Suspense>
       <Suspense>{dialog === 'learn' && <LearnDialog />}</Suspense>

@@ -3,7 +3,7 @@ import type { Page } from '../session/owners/page'
 import { fileTabs, showAwaited, userFileTabs, writeFileTab } from './awaited/awaited'
 import { chartsStore, saveChartTabs } from './chart/charts'
 import { openInEditor, requestEditorAction } from './editor-commands'
-import { tabVersion } from './tabs/earlier-tabs'
+import { freeTabNames, tabVersion } from './tabs/earlier-tabs'
 import {
   closeStarter,
   provideFile,
@@ -24,6 +24,7 @@ export function createEditor(page: Page): Editor {
     files: () => fileTabs(page),
     userFiles: () => userFileTabs(page),
     tabVersions: () => tabsStore(page).getState().tabs.map(tabVersion),
+    freeTabNames: () => freeTabNames(page),
     leftOutFiles: () => chartsStore(page.run).getState().latest?.leftOut ?? [],
     writeFile: (name, text) => writeFileTab(page, name, text),
     saveChartTabs: () => saveChartTabs(page.shown),

@@ -16,7 +16,7 @@ interface Props {
 
 /** One stored run in the Runs dialog, with buttons to name, open and delete it. */
 export function RunRow({ run, note, onName, onOpen, onDelete }: Props) {
-  const { spec, workers = spec.workers, time, savedAtMs, name } = run
+  const { spec, workers = spec.workers, time, savedAtMs, name, workshop } = run
   /**
    * The state of the form that names a run. In `done`, the focus returns to the button that opened
    * the form.
@@ -27,8 +27,8 @@ export function RunRow({ run, note, onName, onOpen, onDelete }: Props) {
     timeStyle: 'short',
   })
   const size = describeSize({ ...spec, workers })
-  const title = name ?? savedAt
-  const details = [name === undefined ? '' : savedAt, size, clockText(time, 0), note ?? '']
+  const title = name ?? workshop?.title ?? savedAt
+  const details = [title === savedAt ? '' : savedAt, size, clockText(time, 0), note ?? '']
   const rename = (next: string | undefined) => {
     setNaming('done')
     if (next !== undefined) onName(next.trim())

@@ -16,6 +16,7 @@ import { ScriptStart } from './script-start'
 import { SharedFiles } from './shared-files'
 
 const interrupt = '\x03'
+const backspace = '\x7f'
 const leftKey = '\x1b[D'
 /** Ctrl+E and Ctrl+U. */
 const clearLineKeys = ['\x05', '\x15']
@@ -46,6 +47,8 @@ export class ShellView implements ShellKeyboard {
   readonly #prompt = new PromptDetector()
   readonly #outputListeners = new Set<(bytes: Uint8Array) => void>()
   #isRaw = false
+  /** The text before the cursor that the user's next key replaces, as it would a selection. */
+  #placeholder = ''
   /**
    * Keys that the user typed while xterm was still drawing output, when the command line's position
    * was unknown.
@@ -104,6 +107,9 @@ export class ShellView implements ShellKeyboard {
     )
     terminal.onData((input) => {
       this.#connection.typist = 'user'
+      const erased = /^[\t\x7f\P{Cc}]/u.test(input) ? [...this.#placeholder] : []
+      this.#placeholder = ''
+      for (const _ of erased.slice(Number(input === backspace))) this.#handleInput(backspace)
       this.#handleInput(input)
     })
     terminal.onResize(({ cols, rows }) => this.#connection.resize(cols, rows))
@@ -154,7 +160,9 @@ export class ShellView implements ShellKeyboard {
     return this.#isRaw || !this.#files
   }
 
-  offerLine(line: string, end: number): void {
+  offerLine(line: string, placeholder: string): void {
+    const end = line.indexOf(placeholder) + placeholder.length
+    this.#placeholder = this.#isRaw && end < line.length ? '' : placeholder
     // A pod's shell may have no line editor.
     const moves = this.#isRaw ? [] : Array.from(line.slice(end), () => leftKey)
     for (const key of [...clearLineKeys, ...line.replaceAll('\t', ' '), ...moves])
@@ -169,6 +177,7 @@ export class ShellView implements ShellKeyboard {
 
   typeLine(line: string): void {
     this.#connection.typist = 'script'
+    this.#placeholder = ''
     this.#prompt.noteLineSent()
     // A tab would request a completion, and the line editor would rewrite a pasted line.
     const text = line.replaceAll('\t', '  ')

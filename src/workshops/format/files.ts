@@ -84,6 +84,12 @@ export async function hasInstructions(
     )
 }
 
+/** Whether the names alone suggest Killercoda's scenarios, whose manifests are rarely an app. */
+export const mayHaveScenarios = ({ sizes }: Folder): boolean =>
+  [...sizes.keys()].some(
+    (path) => /\/assets\//.test(path) && sizes.has(path.replace(/\/assets\/.*/, '/index.json')),
+  )
+
 /** GitHub's archives add the branch to the repository's name. */
 const directoryName = (name: string): string =>
   name.replace(/[^\p{L}\p{N}_.-]+/gu, '-').replace(/^[.-]+|-(main|master)?$/g, '') || 'workshop'

@@ -55,6 +55,10 @@ export async function serveClass(args: readonly string[], dist: string): Promise
   console.log(`Students: ${joinUrl(first)}`)
   for (const other of others) console.log(`  or ${joinUrl(other)}`)
   printLinks(first)
+  if (archives.size > 0)
+    console.log(
+      '  That link is outside the class. Students who join are offered it in their playground.',
+    )
   if (urls.networkUrls.length === 0) {
     console.log(
       'Other computers need a proxy to reach it. Or join a network, and leave out --host.',

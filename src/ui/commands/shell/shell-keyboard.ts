@@ -16,8 +16,9 @@ export interface ShellKeyboard {
   waitForPrompt(): Promise<boolean>
   /** Replaces what the user has typed with `line`, and presses Enter. */
   typeLine(line: string): void
-  /** Puts `line` on the prompt for the user to edit, with the cursor after the character `end`. */
-  offerLine(line: string, end: number): void
+  /** Puts `line` on the prompt for editing. What the user types first replaces `placeholder`. */
+  offerLine(line: string, placeholder: string): void
+  focus(): void
   /** Presses Ctrl+C. */
   interrupt(): void
   /** Calls `listener` with the shell's raw output. Returns a function that unsubscribes. */

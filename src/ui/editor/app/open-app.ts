@@ -13,7 +13,7 @@ import {
 } from '../../../transfer/app/left-out'
 import { OpenError } from '../../../transfer/app/limits'
 import { commonDirectory, isYamlOrJson } from '../../../transfer/app/paths'
-import { hasInstructions, isMarkdown } from '../../../workshops/format/files'
+import { hasInstructions, isMarkdown, mayHaveScenarios } from '../../../workshops/format/files'
 import { formatCount } from '../../base/words'
 import { supports } from '../../session/capabilities'
 import type { NamedFile, WorkshopSource } from '../../session/owners/features'
@@ -89,7 +89,9 @@ export async function openFileSet(
   if (!first && needsApp) throw new OpenError(describeMissingApp(listing))
   if (!first || (isLoose && candidates.every((one) => one.files.length === 1))) return false
   const chosen =
-    candidates.length > 1 ? await progress.ask({ root, candidates, openInstructions }) : first
+    candidates.length > 1 || (mayBeWorkshop && mayHaveScenarios(set))
+      ? await progress.ask({ root, candidates, openInstructions })
+      : first
   checkChosen(listing, chosen)
   progress.begin('Copying the files…')
   const top = commonDirectory([`${root}/`, ...chosen.files])

@@ -28,7 +28,9 @@ export default function OpeningDialog({ text, share, choice, cancel }: Opening) 
           </div>
         )}
         <p role="status" className="wrap-anywhere text-muted">
-          {choice ? 'These files can be applied in several ways. Nothing is applied yet.' : text}
+          {choice
+            ? `${choice.openInstructions ? 'Or open the files as an app.' : 'These files can be applied in several ways.'} Nothing is applied yet.`
+            : text}
         </p>
         {choice ? (
           <Candidates {...choice} />

@@ -21,3 +21,14 @@ export function freeTabName(page: Page, name: string, text: string): void {
     notify(page, `The workshop has its own ${name}, so your tab was renamed.`)
   } else close(tab.id)
 }
+
+/** Frees the names of the files that the run has now, so that no tab shows another text than its file. */
+export async function freeTabNames(page: Page): Promise<void> {
+  const { lab } = page.run.present.engine
+  for (const { name } of tabsStore(page)
+    .getState()
+    .tabs.filter((tab) => isEarlierTab(page, tab))) {
+    const file = await lab.inspect({ kind: 'fileText', path: name })
+    if (file?.kind === 'fileText') freeTabName(page, name, file.text)
+  }
+}

@@ -1,16 +1,19 @@
 // biome-ignore-all lint/suspicious/noArrayIndexKey: a page's text never changes order
+
 import { Check, Copy, Hourglass, TriangleAlert, X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
 import { type Block, type Command, commandsOf } from '../../../workshops/format/workshop'
 import { Button } from '../../base/controls/button'
 import { IconButton } from '../../base/controls/icon-button'
 import { copyText } from '../../base/sharing/clipboard'
+import { workshopStore } from '../../session/teaching/open-workshop'
 import { notify } from '../../session/view/ui-state'
+import { BrowserLink } from '../browser-link'
 import { InlineCode, Listing } from '../lesson-text'
 import { presentOf, readingStore, useReading } from './reading'
 import { SaveAs } from './save-as'
 import { standInsOf } from './stand-ins'
-import { oneLine, runCommand, typingStore } from './typing'
+import { commandKey, oneLine, runCommand, typingStore } from './typing'
 
 /** A block with Run for each command, or with Save as if it is a file. */
 export function CodeBlock({ block }: { readonly block: Block }) {
@@ -61,7 +64,15 @@ function Sample({ text, isMuted }: { readonly text: string; readonly isMuted?: b
       data-wraps={isComment}
       tabIndex={isComment ? undefined : 0}
     >
-      {text.replace(/^\n+/, '').trimEnd()}
+      {text
+        .replace(/^\n+/, '')
+        .trimEnd()
+        .split(/^(https?:\/\/\S+)/m)
+        .map((part, index) => (
+          <BrowserLink key={index} url={part}>
+            {part}
+          </BrowserLink>
+        ))}
     </pre>
   )
 }
@@ -117,23 +128,25 @@ function RunButton({
 }) {
   const { run } = useReading()
   const isQueued = typingStore.use(({ queued }) => queued.includes(command))
-  const after = typingStore.use(({ typedAfter }) => typedAfter.get(command))
-  const start = (edited ?? command.text).split(/[\n\t]/)[0]!
-  const code = readingStore.use(
-    ({ lines }) =>
-      lines.find(({ id, line }) => after !== undefined && id > after && line.startsWith(start))
-        ?.code,
+  const after = workshopStore.use(
+    ({ place }) => place?.typedAfter?.[commandKey(place.page, command)],
   )
+  const start = (edited ?? command.text).split(/[\n\t]/)[0]!
+  const outcome = readingStore.use(({ lines }) =>
+    lines.find(({ id, line }) => after !== undefined && id > after && line.startsWith(start)),
+  )
+  const code = outcome?.code
   const label = edited === undefined && command.placeholders.length > 0 ? 'Edit and run' : 'Run'
-  const [Icon, state, tone] = isQueued
-    ? [Hourglass, 'Queued', 'text-muted']
-    : code === 0
-      ? [Check, 'Succeeded', 'text-green']
-      : [X, `Exited with ${code}`, 'text-red']
+  const [Icon, state, tone] =
+    isQueued || code === undefined
+      ? [Hourglass, isQueued ? 'Queued' : 'Running', 'text-muted']
+      : code === 0
+        ? [Check, 'Succeeded', 'text-green']
+        : [X, `Exited with ${code}`, 'text-red']
   return (
     <span className="workshop-run">
       <span className={`w-3.5 ${tone}`}>
-        {(isQueued || code !== undefined) && (
+        {(isQueued || outcome) && (
           <Icon size={14} role="img" aria-label={state}>
             <title>{state}</title>
           </Icon>
@@ -157,16 +170,23 @@ function CommandNotes({ command }: { readonly command: Command }) {
   const choose = typingStore.use((state) =>
     state.queued[0] === command ? state.choose : undefined,
   )
+  const isElsewhere = typingStore.use((state) => choose && state.isElsewhere)
   return (
     <>
       {gap && <Warning>{gap}</Warning>}
       {choose && (
         <span className="workshop-note flex-wrap items-center" role="alert" ref={reveal}>
-          <span className="w-full">The terminal is busy, so this command waits.</span>
+          <span className="w-full">
+            {isElsewhere
+              ? 'The terminal is in a pod or on a node.'
+              : "This command waits until the terminal's program ends."}
+          </span>
           <Button variant="primary" onClick={() => choose('new')}>
             Run in new terminal
           </Button>
-          <Button onClick={() => choose('interrupt')}>Press Ctrl+C</Button>
+          <Button onClick={() => choose(isElsewhere ? 'here' : 'interrupt')}>
+            {isElsewhere ? 'Run there' : 'Press Ctrl+C'}
+          </Button>
           <Button onClick={() => choose('cancel')}>Cancel</Button>
         </span>
       )}

@@ -25,14 +25,13 @@ export async function openFile(session: Session, path: string): Promise<void> {
   const text = await readFile(session, path)
   if (text === undefined)
     return notify(page, `${path} was removed, or isn't a text for the editor.`, 'bad')
-  if (!tabOf(session, path)) showInTab(session, path, text)
+  await page.editor.freeTabNames()
+  if (!tabOf(session, path) && page.editor.provideFile(path, text)) {
+    syncedTabContents(session).set(path, text)
+    page.run.onClose(() => page.editor.withdrawFile(path, text))
+  }
   if (tabOf(session, path)) page.editor.showFile(path)
   else notify(page, `Too many tabs are open. Close one of them to open ${path}.`, 'bad')
-}
-
-function showInTab(session: Session, path: string, text: string): void {
-  syncedTabContents(session).set(path, text)
-  session.page.editor.writeFile(path, text)
 }
 
 /** Returns an error message on failure. */
@@ -42,7 +41,7 @@ export async function saveFile(
   text: string,
 ): Promise<string | undefined> {
   const [result] = await session.engine.lab.command([{ type: 'writeFile', path, text }])
-  if (result?.ok && tabOf(session, path)) showInTab(session, path, text)
+  if (result?.ok && tabOf(session, path)) session.page.editor.writeFile(path, text)
   return result?.ok ? undefined : result?.error
 }
 

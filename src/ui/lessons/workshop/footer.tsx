@@ -5,9 +5,9 @@ import { excerptOf } from '../../../workshops/play/lines'
 import { type CheckResult, verify } from '../../../workshops/play/scripts'
 import { Button } from '../../base/controls/button'
 import { saveTabs } from '../../commands/shell/tab-files'
-import { workshopStore } from '../../session/teaching/open-workshop'
+import { updatePlace, workshopStore } from '../../session/teaching/open-workshop'
 import { Warning } from './code-block'
-import { preparationStore, updatePlace } from './prepare'
+import { preparationStore } from './prepare'
 import { presentOf, readingStore, useReading } from './reading'
 
 const verdicts = {
@@ -111,7 +111,7 @@ function SetupNotes({ page }: { readonly page: number }) {
   const lines = readingStore.use((state) => state.lines)
   const { setup, pages } = workshop
   const isStarting = workshopStore.use(({ place }) => place?.preparedAt.files === undefined)
-  if (isBusy && isStarting) return <p className="workshop-note text-muted">Starting the cluster…</p>
+  if (isBusy && isStarting) return <p className="workshop-note text-muted">Setting up…</p>
   const scripts = new Set([
     setup,
     ...pages.slice(0, page + 1).flatMap((one) => [one.background, one.foreground]),
@@ -127,13 +127,13 @@ function SetupNotes({ page }: { readonly page: number }) {
     if (outcome.code === undefined && !outcome.gap)
       return (
         <p key={path} className="workshop-note text-muted">
-          The setup's {name} is still running.
+          The setup script {name} is still running.
         </p>
       )
     return (
       <details key={path} className="px-2.5 pb-1.5 text-[13px]" data-testid="workshop-setup">
         <summary className="text-amber">
-          The setup's {name}{' '}
+          The setup script {name}{' '}
           {outcome.gap
             ? "needs something that isn't simulated"
             : `failed with code ${outcome.code}`}

@@ -1,7 +1,6 @@
 import { type FormEvent, useEffect, useMemo, useState } from 'react'
-import { baseName } from '../../../transfer/app/paths'
 import { findScenarios } from '../../../workshops/format/scenario'
-import { servedMetaName, type WorkshopFiles } from '../../../workshops/format/workshop'
+import type { WorkshopFiles } from '../../../workshops/format/workshop'
 import { Button } from '../../base/controls/button'
 import { DialogFrame } from '../../base/controls/dialog-frame'
 import { TextField } from '../../base/controls/fields'
@@ -11,6 +10,7 @@ import { allRuns } from '../../session/runs/storage'
 import type { WorkshopPlace } from '../../session/runs/workshop-place'
 import { openDialog } from '../../session/view/ui-state'
 import { FileButton } from '../homework/file-button'
+import { servedWorkshops } from './served'
 import { collectionStore, continueWorkshop, startWorkshop } from './start'
 
 /** Offers the ways to open a workshop, or the scenarios of the folder that was just opened. */
@@ -52,14 +52,11 @@ function Sources() {
     event.preventDefault()
     open({ url: url.trim() })
   }
-  const served =
-    document.querySelector<HTMLMetaElement>(`meta[name="${servedMetaName}"]`)?.content.split(' ') ??
-    []
   const rows: Row[] = [
-    ...served.map((path) => ({
-      title: baseName(path).replace(/\.zip$/, ''),
+    ...servedWorkshops().map((served) => ({
+      title: served.name,
       detail: 'From this site',
-      run: () => open({ url: path }),
+      run: () => open(served),
     })),
     ...begun
       .filter((place) => place === begun.find((other) => keyOf(other) === keyOf(place)))

@@ -9,10 +9,9 @@ import { foregroundLine, scriptLine, startScript } from '../../../workshops/play
 import { small } from '../../base/window-width'
 import type { Run } from '../../session/owners/run'
 import type { Session } from '../../session/owners/session'
-import { perSession, runStore } from '../../session/owners/stores'
+import { perRun, perSession, runStore } from '../../session/owners/stores'
 import { flushRun } from '../../session/runs/persist-run'
-import type { WorkshopPlace } from '../../session/runs/workshop-place'
-import { workshopStore } from '../../session/teaching/open-workshop'
+import { updatePlace, workshopStore } from '../../session/teaching/open-workshop'
 import { setExercise, spoilersOf } from '../../session/teaching/spoilers'
 import { changeDirectory, enqueue, selectShell, typeUnasked } from './typing'
 
@@ -24,12 +23,10 @@ export const preparationStore = runStore<{
   readonly error?: string | undefined
 }>(() => ({}))
 
-export function updatePlace(run: Run, changes: Partial<WorkshopPlace>): void {
-  workshopStore(run).setState(({ place }) => ({ place: place && { ...place, ...changes } }))
-}
-
 /** The page that a session prepared last. Undefined before its first. */
 const latestOf = perSession<{ page?: number }>(() => ({}))
+
+const firstSessionOf = perRun((run) => run.present)
 
 /** `directory` is undefined if the page has no code. Runs after what the user has already queued. */
 export function preparePage(
@@ -42,6 +39,8 @@ export function preparePage(
   const before = latestOf(session).page
   if (!workshop || before === page) return
   latestOf(session).page = page
+  // The user has continued from an earlier moment, in which the checks may not pass.
+  if (before === undefined && firstSessionOf(run) !== session) updatePlace(run, { passed: [] })
   void enqueue(session, async () => {
     const { lab } = session.engine
     preparationStore(run).setState({ isBusy: true })
@@ -52,6 +51,7 @@ export function preparePage(
     })
     await runScripts(run, workshop, page)
     if (isNew && spoilersOf(run.page).isExercise) setExercise(run.page, await timeOf(lab))
+    await run.page.editor.freeTabNames()
     if (before === undefined && !small.matches()) selectShell(session)
     // After a reload, the first shell resumes the directory of the last one.
     const target = directory ?? (isNew && { directory: '', links: new Map() })

@@ -27,7 +27,11 @@ export function SaveAs(props: { readonly name: string; readonly text: string }) 
       existing !== text.trim() &&
       !(outcome?.state === 'exists' && outcome.path === path)
     )
-      return setOutcome({ path, state: 'exists', message: `${shown} already has another text.` })
+      return setOutcome({
+        path,
+        state: 'exists',
+        message: `${shown} already exists, with other content.`,
+      })
     const error = await saveFile(session, path, text)
     setOutcome({
       path,

@@ -1,4 +1,5 @@
 // Starts, continues and leaves the run of a workshop.
+
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { get, set } from 'idb-keyval'
@@ -6,17 +7,12 @@ import { baseName } from '../../../transfer/app/paths'
 import { readWorkshop, workshopSpec } from '../../../workshops/format/read-workshop'
 import { findScenarios } from '../../../workshops/format/scenario'
 import type { WorkshopFiles } from '../../../workshops/format/workshop'
+import { saveTabs } from '../../commands/shell/tab-files'
 import type { Page } from '../../session/owners/page'
 import { pageStore, perPage } from '../../session/owners/stores'
 import { postponedRunStore } from '../../session/runs/postponed-run'
 import type { RunStart } from '../../session/runs/run-start'
-import {
-  allRuns,
-  BACKGROUND_TIMEOUT_MS,
-  setRunName,
-  store,
-  workshopKey,
-} from '../../session/runs/storage'
+import { allRuns, BACKGROUND_TIMEOUT_MS, store, workshopKey } from '../../session/runs/storage'
 import { switchRun } from '../../session/runs/switch-run'
 import { claimNewRunId, claimStoredRun, savedSpec } from '../../session/runs/tab-run'
 import type { WorkshopPlace } from '../../session/runs/workshop-place'
@@ -78,10 +74,7 @@ export async function startWorkshop(
     page: first,
     preparedAt: {},
   }
-  const runId = await claimNewRunId()
-  // A course lasts for weeks, and only a run with a name is never pruned.
-  if (runId && scenario === undefined) setRunName(runId, title).catch(() => {})
-  await show(page, { spec: workshopSpec(workshop), id: runId, workshop: place })
+  await show(page, { spec: workshopSpec(workshop), id: await claimNewRunId(), workshop: place })
 }
 
 /** Continues the latest run whose place matches. False if there is none, or another tab has it. */
@@ -98,8 +91,12 @@ export async function continueWorkshop(
     ({ workshop }) => workshop && matches(workshop),
   )
   const start = stored && (await claimStoredRun(stored.id))
-  if (start) await show(page, start)
-  return start !== undefined
+  if (!start?.workshop) return false
+  await show(page, {
+    ...start,
+    workshop: { ...start.workshop, earlierTabs: page.editor.tabVersions() },
+  })
+  return true
 }
 
 async function show(page: Page, start: RunStart): Promise<void> {
@@ -109,6 +106,7 @@ async function show(page: Page, start: RunStart): Promise<void> {
 }
 
 export async function exitWorkshop(page: Page): Promise<void> {
+  void saveTabs(page.run.present)
   await switchRun(page.run, { spec: savedSpec(), id: await claimNewRunId() })
   page.editor.restoreStarter()
   notify(page, "The workshop's cluster is kept. Continue it from Learn.")

@@ -1,4 +1,6 @@
 // Types a workshop's commands into the terminal, one after the other.
+import { firstWord } from '../../../workshops/format/commands'
+import { opensShell } from '../../../workshops/format/needs'
 import type { Command } from '../../../workshops/format/workshop'
 import { readLines } from '../../../workshops/play/lines'
 import { small } from '../../base/window-width'
@@ -8,24 +10,27 @@ import { recordTerminalInput } from '../../session/downloads/consent-state'
 import type { Session } from '../../session/owners/session'
 import { perSession, sessionStore } from '../../session/owners/stores'
 import { waitFor } from '../../session/sources/wait-for'
+import { updatePlace, workshopPlaceOf } from '../../session/teaching/open-workshop'
 import { raisePanel } from '../../session/view/panel-order'
 import { notify } from '../../session/view/ui-state'
 
 /** Most commands end sooner, so that the next one simply follows. */
 const BUSY_AFTER_MS = 1_200
 
-type BusyChoice = 'new' | 'interrupt' | 'cancel'
+const readsKeys = /^(sudo )?(vim?|less|read|top) |^.* (edit|-it|-ti) /
+
+type BusyChoice = 'new' | 'interrupt' | 'here' | 'cancel'
 
 interface TypingState {
   /** The commands that wait for their turn. */
   readonly queued: readonly Command[]
   /** Set while the first of them waits for a busy terminal. */
   readonly choose?: ((choice: BusyChoice) => void) | undefined
-  /** For each command that was typed, the id of the run's last line before it. */
-  readonly typedAfter: ReadonlyMap<Command, number>
+  /** Whether it waits because the terminal is in a pod or on a node, which may lack its program. */
+  readonly isElsewhere?: boolean
 }
 
-export const typingStore = sessionStore<TypingState>(() => ({ queued: [], typedAfter: new Map() }))
+export const typingStore = sessionStore<TypingState>(() => ({ queued: [] }))
 
 const queueOf = perSession(() => ({ last: Promise.resolve() }))
 /** The `cd` to the page's directory, and the shells that were too busy to get it yet. */
@@ -113,15 +118,23 @@ export function runCommand(session: Session, command: Command, edited?: string):
     const keyboard = await enterDirectory(session, tab)
     const { lastId } = await readLines(session.engine.lab)
     const [placeholder] = edited === undefined ? command.placeholders : []
-    const line = oneLine(command.text)
-    if (placeholder) keyboard.offerLine(line, line.indexOf(placeholder) + placeholder.length)
+    const place = workshopPlaceOf(session.page)!
+    updatePlace(session.page.run, {
+      typedAfter: { ...place.typedAfter, [commandKey(place.page, command)]: lastId },
+    })
+    if (placeholder) keyboard.offerLine(oneLine(command.text), placeholder)
     else await typeCommand(keyboard, edited ?? command.text)
-    store.setState(({ queued, typedAfter }) => ({
+    const hasLostFocus = document.activeElement === document.body && !small.matches()
+    if (hasLostFocus || opensShell(command.text) || readsKeys.test(command.text)) keyboard.focus()
+    store.setState(({ queued }) => ({
       queued: placeholder ? [] : queued.filter((other) => other !== command),
-      typedAfter: new Map(typedAfter).set(command, lastId),
     }))
   })
 }
+
+/** A line may have several inline commands. */
+export const commandKey = (page: number, { line, text }: Command): string =>
+  `${page}:${line}:${text.length}`
 
 export const oneLine = (text: string): string => text.replace(/ *\\\n\s*/g, ' ')
 
@@ -136,21 +149,41 @@ async function findFreeShell(session: Session, command: Command): Promise<number
     raisePanel(session.page, 'terminal')
     const keyboard = await keyboardOf(session, tab)
     if (choice === 'interrupt' && !keyboard.isIdle) keyboard.interrupt()
-    let timer: ReturnType<typeof setTimeout> | undefined
-    choice = await new Promise<BusyChoice | boolean>((choose) => {
-      timer = setTimeout(
-        () =>
-          store.getState().queued.includes(command) ? store.setState({ choose }) : choose('cancel'),
-        BUSY_AFTER_MS,
-      )
-      void keyboard.waitForPrompt().then(choose)
-    })
-    clearTimeout(timer)
-    store.setState({ choose: undefined })
-    if (choice === true) return tab
+    choice = await waitForTurn(session, keyboard, command)
+    if (choice === true || choice === 'here') return tab
     // A machine that is off ends every new shell.
     if (keyboard.hasEnded) break
   }
   store.setState({ queued: [] })
   return undefined
+}
+
+/** Resolves to the user's choice, or else to whether the shell has reached its prompt. */
+async function waitForTurn(
+  session: Session,
+  keyboard: ShellKeyboard,
+  command: Command,
+): Promise<BusyChoice | boolean> {
+  const store = typingStore(session)
+  // Many courses leave it to the student to exit a pod's shell. A scenario's nodes have kubectl.
+  const isForOwnComputer =
+    /^(kubectl|helm|minikube|kind)$/.test(firstWord(command.text)) &&
+    workshopPlaceOf(session.page)?.scenario === undefined
+  let isWaiting = true
+  const choice = await new Promise<BusyChoice | boolean>((choose) => {
+    const ask = () => {
+      if (!store.getState().queued.includes(command)) choose('cancel')
+      else if (isWaiting)
+        store.setState({ choose, isElsewhere: keyboard.isIdle && keyboard.isRemote })
+    }
+    setTimeout(ask, BUSY_AFTER_MS)
+    void keyboard
+      .waitForPrompt()
+      .then((isAtPrompt) =>
+        isAtPrompt && keyboard.isRemote && isForOwnComputer ? ask() : choose(isAtPrompt),
+      )
+  })
+  isWaiting = false
+  store.setState({ choose: undefined })
+  return choice
 }

@@ -12,13 +12,13 @@ import { UnshowablePage } from '../../base/html/limits'
 import { useInspection } from '../../session/engine/use-inspection'
 import { useRun } from '../../session/owners/contexts'
 import type { Run } from '../../session/owners/run'
-import { workshopStore } from '../../session/teaching/open-workshop'
+import { updatePlace, workshopStore } from '../../session/teaching/open-workshop'
 import { raisePanel } from '../../session/view/panel-order'
 import { Warning } from './code-block'
 import { Footer } from './footer'
 import { Header } from './header'
 import { renderPage } from './page-text'
-import { preparationStore, preparePage, updatePlace } from './prepare'
+import { preparationStore, preparePage } from './prepare'
 import { ReadingContext, readingStore } from './reading'
 import { exitWorkshop, loadFiles } from './start'
 import { cancelQueued } from './typing'
@@ -127,6 +127,8 @@ function Reader({ run, workshop, page, isHidden }: ReaderProps) {
   }, [run, parsed, isBusy])
   useEffect(() => void (!isHidden && restoreScroll(run, body.current!)), [run, isHidden])
   useLayoutEffect(() => target && showAnchor(body.current!, target.anchor), [target])
+  // Opening replaces the whole page, with the button that had the focus.
+  useEffect(() => void (document.activeElement === document.body && body.current?.focus()), [])
   const hasHeading = parsed.tree.children.slice(0, 3).some(({ type }) => type === 'heading')
   return (
     <ReadingContext value={reading}>
@@ -150,7 +152,7 @@ function Reader({ run, workshop, page, isHidden }: ReaderProps) {
           {text}
         </div>
       </article>
-      <Footer page={page} />
+      <Footer key={present.id} page={page} />
     </ReadingContext>
   )
 }

@@ -40,16 +40,15 @@ it('runs the example, and continues it after a reload and after an exit', async 
   await press(page, /^Edit and run/)
   await press(page, 'Run in new terminal')
   await prints(page, 'deploy $ kubectl delete pod <pod-name>')
-  expect(page.text('terminal-screen')).not.toContain('syntax error')
+  await page.press('other')
+  await prints(page, 'kubectl delete pod other')
 
   await press(page, 'Next: Change the site')
   await press(page, 'Save as')
   await press(page, 'Open in editor')
   await page.write(configMap)
   await press(page, 'Save as')
-  expect(page.text('workshop')).toContain(
-    '~/example/change/settings.yaml already has another text.',
-  )
+  expect(page.text('workshop')).toContain('~/example/change/settings.yaml already exists')
 
   await page.reload()
   await press(page, /^Run: kubectl apply/)
@@ -60,6 +59,7 @@ it('runs the example, and continues it after a reload and after an exit', async 
   void page.owner.features.openWorkshop?.({ url: 'example' })
   await page.shows(() => page.get('workshop', { page: '3' }))
   await page.untilReady('web-', 2)
+  await page.shows(() => page.within('workshop').role('img', 'Succeeded'))
 })
 
 it("runs a scenario's scripts once, checks its steps, and keeps the user's tab", async () => {
@@ -84,9 +84,10 @@ it("runs a scenario's scripts once, checks its steps, and keeps the user's tab",
     's/2.sh': 'python3 -V 2>/dev/null || exit 1',
   })
   await page.click(
-    await page.shows(() => page.within('narrator').role('button', 'Open instructions')),
+    await page.shows(() => page.within('opening').role('button', 'Open instructions')),
   )
   await prints(page, 'Set up')
+  expect(findTab(page.owner, 'my-web.yaml')?.text).toBe('# mine')
   expect(page.has('exercise-bar')).toBe(true)
   expect(page.within('workshop').role('img').getAttribute('src')).toMatch(/^data:image\/png/)
   await press(page, 'Load pictures from pictures.test')
@@ -106,10 +107,26 @@ it("runs a scenario's scripts once, checks its steps, and keeps the user's tab",
   await check('passed')
   await press(page, 'Next: Step 2')
   await check('not-simulated')
+})
 
-  await page.command({ type: 'writeFile', path: 'web.yaml', text: '# changed' })
-  await press(page, /^Run: wc/)
-  await page.shows(() => expect(findTab(page.owner, 'my-web.yaml')?.text).toBe('# mine'))
+it('opens one page, gives a shell the focus, and asks before it types kubectl there', async () => {
+  const meta = Object.assign(document.createElement('meta'), {
+    name: 'kubarium-workshops',
+    content: 'workshops/mine.zip',
+  })
+  document.head.append(meta)
+  const page = await renderPage({ spec })
+  await page.shows(() => expect(page.text('served-workshop')).toContain('workshop mine.'))
+  meta.remove()
+  pick(page, { 'a.md': fence('minikube ssh\nkubectl get nodes') + fence('http://localhost:8001/') })
+  await press(page, 'Run: minikube ssh')
+  await page.shows(() => expect(page.get('terminal').contains(document.activeElement)).toBe(true))
+  await press(page, /^Run: kubectl/)
+  await page.until(() => page.within('workshop').role('button', 'Run there'))
+  await press(page, 'Run in new terminal')
+  await prints(page, 'control-plane')
+  await press(page, 'http://localhost:8001/')
+  await page.shows(() => page.get('browser'))
 })
 
 it('opens a workshop that version 1.1 stored, and deletes its files with its last run', async () => {

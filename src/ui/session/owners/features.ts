@@ -49,6 +49,8 @@ export interface Editor {
   userFiles(): readonly NamedText[]
   /** Identifies each tab with its current text. */
   tabVersions(): readonly string[]
+  /** Renames the tabs from before a workshop that have the name of one of its files. */
+  freeTabNames(): Promise<void>
   /** The files that were left out of the last opened app. */
   leftOutFiles(): readonly LeftOutFile[]
   writeFile(name: string, text: string): void

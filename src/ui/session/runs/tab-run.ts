@@ -186,9 +186,14 @@ export function setTabRunId(id: string): boolean {
   }
 }
 
-/** Deletes the oldest unnamed runs beyond `UNNAMED_RUNS_MAX`. Named runs are never pruned. */
+/** Deletes the oldest unnamed runs beyond `UNNAMED_RUNS_MAX`. A course keeps its latest run for good. */
 export async function pruneOldRuns(): Promise<void> {
-  const unnamed = (await allRuns()).filter(({ name }) => name === undefined)
+  const runs = await allRuns()
+  const isCourse = ({ id, workshop }: StoredRun) =>
+    workshop &&
+    workshop.scenario === undefined &&
+    runs.find((run) => run.workshop?.id === workshop.id)?.id === id
+  const unnamed = runs.filter((run) => run.name === undefined && !isCourse(run))
   for (const run of unnamed.slice(UNNAMED_RUNS_MAX)) await deleteRunIfUnlocked(run)
 }
 

@@ -13,6 +13,8 @@ export interface WorkshopPlace {
   readonly scrollTop?: number
   /** The virtual time at which the `files` were copied, and at which each page's scripts began. */
   readonly preparedAt: { readonly [part: string]: number }
+  /** For each command that was typed, the id of the run's last line before it. */
+  readonly typedAfter?: { readonly [command: string]: number }
   /** The pages whose latest check passed. */
   readonly passed?: readonly number[]
 }
@@ -22,5 +24,6 @@ export const restartedPlace = (place: WorkshopPlace): WorkshopPlace => ({
   ...place,
   ...(place.scenario !== undefined && { page: 0, scrollTop: 0 }),
   preparedAt: {},
+  typedAfter: {},
   passed: [],
 })

@@ -1,5 +1,6 @@
 import type { Workshop } from '../../../workshops/format/workshop'
 import type { Page } from '../owners/page'
+import type { Run } from '../owners/run'
 import { runStore } from '../owners/stores'
 import type { WorkshopPlace } from '../runs/workshop-place'
 
@@ -18,3 +19,7 @@ export const workshopPlaceOf = (page: Page): WorkshopPlace | undefined =>
   workshopStore(page.run).getState().place
 
 export const useHasWorkshop = (): boolean => workshopStore.use(({ place }) => place !== undefined)
+
+export function updatePlace(run: Run, changes: Partial<WorkshopPlace>): void {
+  workshopStore(run).setState(({ place }) => ({ place: place && { ...place, ...changes } }))
+}
