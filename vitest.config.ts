@@ -7,7 +7,7 @@ import { isolatedPageTests, needsIsolation } from './src/tools/isolated-tests.ts
 import { lessonFiles } from './src/tools/lesson-files-plugin.ts'
 import { hashOf } from './src/tools/project-files.mjs'
 import { availableCpus, capWorkers } from './src/tools/test-workers.ts'
-import { slowTestFiles } from './src/tools/tiers.mjs'
+import { slowTestFiles, tierProjects } from './src/tools/tiers.mjs'
 import { v8Flags } from './src/tools/v8-flags.mjs'
 
 // `npm test` sets these variables. A test that starts Vitest itself inherits them, but has a pool id.
@@ -19,7 +19,7 @@ const isolatedTests = isolatedPageTests()
 /** The tests that render the whole page with `renderPage`. */
 const componentTests = 'src/**/*.page.test.ts'
 const setupFiles = ['src/testing/page/setup.ts']
-const execArgv = [...v8Flags(), ...(TEST_READS_LOG ? [recordReads] : [])]
+const flagsByTier = { quick: v8Flags('quick'), slow: v8Flags('slow') }
 const env = buildVariables()
 // A short test spends nearly all its time compiling unchanged files, unless they are cached.
 const experimental = { fsModuleCache: true, fsModuleCachePath: '.cache/vitest' }
@@ -35,6 +35,7 @@ const cacheByConfig: Plugin = {
 }
 
 function project(test: NonNullable<UserWorkspaceConfig['test']>): UserWorkspaceConfig {
+  const tier = tierProjects.slow.vitest.includes(String(test.name)) ? 'slow' : 'quick'
   return {
     plugins: [lessonFiles(), pageDescriptions(), engineBundle(), cacheByConfig],
     // Without `development`, packages load the builds that the page ships, which are faster.
@@ -48,7 +49,7 @@ function project(test: NonNullable<UserWorkspaceConfig['test']>): UserWorkspaceC
       // These timeouts only end a test that hangs.
       testTimeout: 180_000,
       hookTimeout: 180_000,
-      execArgv,
+      execArgv: [...flagsByTier[tier], ...(TEST_READS_LOG ? [recordReads] : [])],
       ...test,
       exclude: [...skipped, ...(test.exclude ?? [])],
     },
