@@ -6,6 +6,7 @@ import { buildVariables } from './src/tools/engine-version.mjs'
 import { isolatedPageTests, needsIsolation } from './src/tools/isolated-tests.ts'
 import { lessonFiles } from './src/tools/lesson-files-plugin.ts'
 import { hashOf } from './src/tools/project-files.mjs'
+import { LongFirstSequencer } from './src/tools/test-sequencer.ts'
 import { availableCpus, capWorkers } from './src/tools/test-workers.ts'
 import { slowTestFiles, tierProjects } from './src/tools/tiers.mjs'
 import { v8Flags } from './src/tools/v8-flags.mjs'
@@ -89,6 +90,7 @@ export default defineConfig({
       },
     ].map(project),
     globalSetup: 'src/testing/engine-bundle.ts',
+    sequence: { sequencer: LongFirstSequencer },
     maxWorkers: capWorkers(availableCpus()),
     experimental,
   },
