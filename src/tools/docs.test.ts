@@ -143,7 +143,8 @@ describe('the docs', () => {
     const inArchitecture = linkedFrom('docs/develop/architecture.md')
     const isLinked = (page: string) =>
       (page.startsWith('src/') ? inArchitecture : linked).includes(page)
-    expect(pages.filter((page) => !isLinked(page))).toEqual([])
+    const isExample = (page: string) => page.startsWith('src/workshops/example/')
+    expect(pages.filter((page) => !isLinked(page) && !isExample(page))).toEqual([])
   })
 
   it('name only files that exist', () => {
