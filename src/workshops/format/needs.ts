@@ -60,9 +60,11 @@ export function standInsIn(text: string): readonly string[] {
   const found = text.matchAll(
     /(?:--image[= ]|\bimage: +|set image \S+ [\w*-]+=)["']?(\w[\w./:@-]*)(?=["'\s,}]|$)/g,
   )
-  // A name without a slash is an official image, a mistake, or one that the student builds.
-  const images = [...found].map(([, image]) => image!).filter((image) => image.includes('/'))
-  return [...new Set(images)].filter(
-    (image) => !image.startsWith('kindest/') && isStandIn({ name: '', image }),
-  )
+  const runsCode =
+    /\b(python3?|node|ruby|perl)["',\s-]{1,40}(-[ce]\b|[\w/]+\.(py|js|rb|pl)\b)/.test(text)
+  return [...new Set([...found].map(([, image]) => image!))].filter((image) => {
+    if (/^(python|node|ruby|perl)(:|$)/.test(image)) return runsCode
+    // Another name without a slash is an official image, a mistake, or one that the student builds.
+    return /^(?!kindest\/).*\//.test(image) && isStandIn({ name: '', image })
+  })
 }

@@ -95,6 +95,11 @@ describe('commands', () => {
     expect([opensShell(text), keepsRunning(text)]).toEqual([state === 'shell', state === 'endless'])
   })
 
+  it.each([
+    ['image: python:3\ncommand:\n- python\n- -c', ['python:3']],
+    ['k run a --image python -- sleep 9', []],
+  ])('in %j need the code of %j', (text, images) => expect(standInsIn(text)).toEqual(images))
+
   it('name their programs and stand-ins', () => {
     const calls = callsIn('cd a && A=1 sudo -u me docker run "b | c" <d|e> | jq . # it\'s; no')
     expect(calls.map((call) => call.join(' '))).toEqual(['docker run', 'jq .'])

@@ -22,7 +22,7 @@ export function standInsOf({ workshop, parsed }: Reading, block: Block): readonl
   })
   const images = standInsIn(
     [
-      block.file ? block.text : '',
+      commands.length === 0 ? block.text : '',
       ...commands,
       ...applied.map((path) => readTextOrNone(workshop, path)),
     ].join('\n'),
