@@ -95,8 +95,9 @@ async function expectIsolation(tab: Tab, act: (outside: string) => Promise<void>
 }
 
 /** Runs in the page. */
-function dropPage(text: string): void {
-  const dataTransfer = { types: ['Files'], items: [], files: [new File([text], 'course.md')] }
+function dropTwoPages(text: string): void {
+  const files = ['1.md', '2.md'].map((name) => new File([text], name))
+  const dataTransfer = { types: ['Files'], items: [], files }
   dispatchEvent(Object.assign(new Event('drop'), { dataTransfer }))
 }
 
@@ -113,7 +114,7 @@ export function readUntrustedWorkshop(tab: Tab): Promise<void> {
       otherLoads(outside),
       scriptsAndLoads(outside),
     ]
-    await tab.call(dropPage, parts.join('\n\n'))
+    await tab.call(dropTwoPages, parts.join('\n\n'))
     await tab.click([`${text} b`, 'Click'])
     await tab.expect(
       `${text} :is(a, base, embed, form, iframe, link, meta, script, style, [style])`,
@@ -121,6 +122,10 @@ export function readUntrustedWorkshop(tab: Tab): Promise<void> {
     )
     await tab.click([`${text} button`, 'Run'])
     await tab.expect([terminal, 'control-plane'])
+
+    await tab.call(addPolicy, hostPolicy)
+    await tab.click('[data-testid="workshop-next"]')
+    await tab.click(['[data-page="2"] article b', 'Click'])
   })
 }
 

@@ -118,7 +118,8 @@ export function RunsDialog({ current, onSwitchRun }: Props) {
               })}
             </ul>
             <p className="mt-2 text-[13px] text-muted">
-              Kubarium keeps all runs with a name, the latest of each course, and the latest 12 of the others.
+              Kubarium keeps all runs with a name, the latest of each course, and the latest 12 of
+              the others.
             </p>
           </section>
         )}

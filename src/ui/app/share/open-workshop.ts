@@ -35,7 +35,8 @@ export async function openWorkshop(page: Page, source: WorkshopSource): Promise<
   // A page on GitHub needs the files beside it.
   const repository =
     url && parseRepositoryUrl(isMarkdown(url) ? url.replace(/\/blob\/(.*)\/.*/, '/tree/$1') : url)
-  if (repository) return readRepository(page.shown, { ...repository, isLinked }, open)
+  if (repository)
+    return readRepository(page.shown, { ...repository, isLinked, isWorkshop: true }, open)
   await withProgress(page, 'the workshop', async (progress) => {
     const { signal } = progress
     const files =
@@ -56,7 +57,11 @@ async function filesAt(page: Page, request: Request): Promise<readonly NamedFile
   const { url, isLinked, signal } = request
   if (url === 'example') return exampleFiles()
   if (!/^workshops\/[^/\\?#]+\.zip$/.test(url)) {
-    const file = await downloadFile(page.shown, { ...request, isEntered: !isLinked })
+    const file = await downloadFile(page.shown, {
+      ...request,
+      isWorkshop: true,
+      isEntered: !isLinked,
+    })
     return typeof file === 'string' ? file : [file]
   }
   const response = await fetch(url, { signal, cache: 'no-cache' }).catch(() => undefined)

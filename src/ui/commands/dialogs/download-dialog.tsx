@@ -13,11 +13,12 @@ export default function DownloadDialog({ prompt }: { readonly prompt: Prompt }) 
 
 /** No button has the focus, so that an Enter meant for the terminal can't give consent. */
 function ConsentDialog(prompt: ConsentQuestion & Prompt) {
-  const { url, site, server, isUserInitiated, isLinked, answer } = prompt
+  const { url, site, server, isUserInitiated, isLinked, isWorkshop, answer } = prompt
   return (
     <DialogFrame title={`Download from ${site}?`} onClose={() => answer(false)}>
       <div className="grid gap-3 text-sm">
-        {isLinked && <p>This link opens files in the editor. It applies nothing.</p>}
+        {isWorkshop && <p>This opens a workshop. Its scripts run in a new simulated cluster.</p>}
+        {isLinked && !isWorkshop && <p>This link opens files in the editor. It applies nothing.</p>}
         {!isUserInitiated && !isLinked && <p>A command in this lesson or run requests a file.</p>}
         <p className={URL_CLASS}>{url}</p>
         <p className="text-muted">

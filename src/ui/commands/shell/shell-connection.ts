@@ -17,13 +17,13 @@ interface ShellCallbacks {
    * Called when the program switches between raw mode, which takes each key as typed, and line
    * mode.
    */
-  onMode(isRaw: boolean): void
+  onMode?(isRaw: boolean): void
   /** Called when a program opens a text in the editor and waits for the user to finish editing. */
-  onEdit(edit: TextToEdit): void
+  onEdit?(edit: TextToEdit): void
   /**
    * Called when a program stops waiting for the user to edit the text that it opened with `onEdit`.
    */
-  onEditOver(id: number): void
+  onEditOver?(id: number): void
   onEnd(reason: string): void
 }
 
@@ -130,9 +130,9 @@ export class ShellConnection {
 
   #handleFrame(frame: ConnectionFrame): void {
     if (frame.type === 'bytes') this.#callbacks.write(toByteArray(frame.bytes))
-    else if (frame.type === 'mode') this.#callbacks.onMode(frame.isRaw)
-    else if (frame.type === 'edit') this.#callbacks.onEdit(frame.edit)
-    else if (frame.type === 'editOver') this.#callbacks.onEditOver(frame.id)
+    else if (frame.type === 'mode') this.#callbacks.onMode?.(frame.isRaw)
+    else if (frame.type === 'edit') this.#callbacks.onEdit?.(frame.edit)
+    else if (frame.type === 'editOver') this.#callbacks.onEditOver?.(frame.id)
     else if (frame.type === 'done') {
       this.#callbacks.onEnd(endText(frame.response.body as Status | string))
     }

@@ -41,14 +41,20 @@ type Classes = ReadonlyMap<string, FileClass>
 export async function openApp(
   session: Session,
   files: readonly NamedFile[],
-  progress: Progress,
+  { progress, isDownloaded }: Pick<OpenOptions, 'progress' | 'isDownloaded'>,
 ): Promise<boolean> {
   const hasArchive = files.some(isArchive)
   const isLoose = !hasArchive && files.every(({ name }) => !name.includes('/'))
   const isPage = files.every(({ name }) => isMarkdown(name))
   if (isLoose && !isPage && (files.length === 1 || files.some(isBuildOrScript))) return false
   const set = await listFileSet(files, progress)
-  return openFileSet(session, set, { progress, isLoose, needsApp: hasArchive, source: files })
+  return openFileSet(session, set, {
+    progress,
+    isLoose,
+    isDownloaded,
+    needsApp: hasArchive,
+    source: files,
+  })
 }
 
 interface OpenOptions {
@@ -56,6 +62,8 @@ interface OpenOptions {
   /** Whether the files have no folder. */
   readonly isLoose?: boolean
   readonly needsApp: boolean
+  /** A download starts no workshop by itself, because the user agreed only to see its files. */
+  readonly isDownloaded?: boolean
   /** Where to read the files again, if they are to open as a workshop. */
   readonly source: WorkshopSource
 }
@@ -64,7 +72,7 @@ interface OpenOptions {
 export async function openFileSet(
   session: Session,
   set: FileSet,
-  { progress, isLoose, needsApp, source }: OpenOptions,
+  { progress, isLoose, needsApp, isDownloaded, source }: OpenOptions,
 ): Promise<boolean> {
   const { page } = session
   const { root, sizes } = set
@@ -82,8 +90,10 @@ export async function openFileSet(
   const openInstructions = mayBeWorkshop
     ? () => void page.features.openWorkshop?.(source)
     : undefined
-  if (!first && openInstructions) {
-    openInstructions()
+  const isBuild = !needsApp && sizes.has(`${root}/Dockerfile`)
+  if (!first && openInstructions && !isBuild) {
+    if (isDownloaded) await progress.ask({ root, candidates, openInstructions })
+    else openInstructions()
     return true
   }
   if (!first && needsApp) throw new OpenError(describeMissingApp(listing))

@@ -28,9 +28,7 @@ export default function OpeningDialog({ text, share, choice, cancel }: Opening) 
           </div>
         )}
         <p role="status" className="wrap-anywhere text-muted">
-          {choice
-            ? `${choice.openInstructions ? 'Or open the files as an app.' : 'These files can be applied in several ways.'} Nothing is applied yet.`
-            : text}
+          {choice ? describeChoice(choice) : text}
         </p>
         {choice ? (
           <Candidates {...choice} />
@@ -45,7 +43,14 @@ export default function OpeningDialog({ text, share, choice, cancel }: Opening) 
   )
 }
 
+function describeChoice({ candidates, openInstructions }: Choice): string {
+  if (candidates.length === 0) return 'These files have no manifests to open as an app.'
+  if (openInstructions) return 'Or open the files as an app. Nothing is applied yet.'
+  return 'These files can be applied in several ways. Nothing is applied yet.'
+}
+
 function Candidates({ root, candidates, choose }: Choice) {
+  if (candidates.length === 0) return null
   return (
     <ul className="max-h-[55vh] divide-y divide-line overflow-y-auto rounded-lg border border-line">
       {candidates.map((candidate) => {

@@ -53,7 +53,7 @@ export function openPicked(session: Session, files: readonly File[]): Promise<vo
 async function openChosen(session: Session, files: readonly NamedFile[]): Promise<void> {
   const { page } = session
   const isApp = await withProgress(page, subjectOf(files), (progress) =>
-    openApp(session, files, progress),
+    openApp(session, files, { progress }),
   )
   if (isApp !== false) return
   showManifest(page)

@@ -17,7 +17,7 @@ import { baseName, isBelow, isKustomization } from '../../../transfer/app/paths'
 import { unlikelyManifests } from '../../../transfer/app/unlikely-manifests'
 import { anySignal } from '../../base/any-signal'
 import { gitHubGet, repositoryRoutes } from '../../session/downloads/github-fetch'
-import { obtainConsent } from '../../session/downloads/page-download'
+import { obtainConsent, type PageDownload } from '../../session/downloads/page-download'
 import { ask } from '../../session/downloads/prompts'
 import type { WorkshopSource } from '../../session/owners/features'
 import type { Session } from '../../session/owners/session'
@@ -32,18 +32,22 @@ export function openRepository(
   { isLinked = false } = {},
 ): Promise<void> {
   return readRepository(session, { ...repository, isLinked }, (set, progress, source) =>
-    openFileSet(session, set, { progress, needsApp: true, source }),
+    openFileSet(session, set, { progress, needsApp: true, isDownloaded: true, source }),
   )
 }
 
 /** Asks for consent, and passes the repository's files, or those of its zip, to `open`. */
 export async function readRepository(
   session: Session,
-  { isLinked, ...repository }: Repository & { readonly isLinked: boolean },
+  {
+    isLinked,
+    isWorkshop,
+    ...repository
+  }: Repository & Pick<PageDownload, 'isLinked' | 'isWorkshop'>,
   open: (set: FileSet, progress: Progress, source: WorkshopSource) => Promise<unknown>,
 ): Promise<void> {
   const { url, name, parts } = repository
-  const request = { url, signal: session.ended, isLinked, isEntered: !isLinked }
+  const request = { url, signal: session.ended, isLinked, isWorkshop, isEntered: !isLinked }
   if (!(await obtainConsent(session, request, repositoryRoutes(name)))) return
   await withProgress(session.page, name, async (own) => {
     const signal = anySignal([own.signal, session.ended])

@@ -67,7 +67,7 @@ async function openDownloads(
   const shared = commonDirectory(files.map(({ name }) => name))
   const named = files.map((file) => toNamedFile(file, file.name.slice(shared.length)))
   const isOnlyText = named.every(({ name }) => isMarkdown(name))
-  if (!isOnlyText && (await openApp(session, named, progress))) return
+  if (!isOnlyText && (await openApp(session, named, { progress, isDownloaded: true }))) return
   for (const file of named) {
     const decoded = decodeText(await file.arrayBuffer())
     if ('reason' in decoded)

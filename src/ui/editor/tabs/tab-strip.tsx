@@ -218,7 +218,7 @@ interface TabButtonProps {
   onClose(): void
 }
 
-/** The file of a chart, an app or a workshop shows its base name, and its directory too if another tab has that name. */
+/** The file of a chart, an app or a workshop shows its base name, and beside a namesake also its directory. */
 function labelOf(page: Page, name: string, tabs: readonly Tab[]): string {
   if (!directoryOf(findTab(page, name) ?? {}) && !workshopPlaceOf(page)) return name
   const parts = name.split('/')

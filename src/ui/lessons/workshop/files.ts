@@ -1,7 +1,7 @@
 // Saves a page's blocks on the user's computer, and opens that computer's files in the editor.
-import { shellPath } from '../../../lab/lab'
-import { textOf } from '../../../std/bytes'
+
 import { joinPath } from '../../../std/go-path'
+import { ShellConnection } from '../../commands/shell/shell-connection'
 import { shellStore } from '../../commands/shell/shell-state'
 import { syncedTabContents } from '../../commands/shell/synced-tab-contents'
 import type { Session } from '../../session/owners/session'
@@ -61,17 +61,16 @@ export async function resolveName(
 }
 
 /** Asks a hidden shell that resumes the terminal's, because that one may be busy. */
-function askForDirectory({ engine }: Session): Promise<string> {
-  const query = { stdin: 'true', stdout: 'true', tty: 'true', resume: 'true' }
+function askForDirectory(session: Session): Promise<string> {
   return new Promise((resolve) => {
+    const decoder = new TextDecoder()
     let output = ''
-    const connection = engine.transport.connect(
-      { method: 'POST', path: shellPath, query },
-      (frame) => {
-        if (frame.type === 'bytes') output += frame.bytes
-        if (frame.type === 'done') resolve(textOf(/<(\/.*)>/.exec(output)?.[1] ?? ''))
+    const shell = new ShellConnection(session, undefined, {
+      write(bytes) {
+        output += decoder.decode(bytes, { stream: true })
       },
-    )
-    connection.send({ type: 'bytes', channel: 0, bytes: 'echo "<$PWD>"; exit\n' })
+      onEnd: () => resolve(/<(\/.*)>/.exec(output)?.[1] ?? ''),
+    })
+    shell.sendInput('echo "<$PWD>"; exit\n')
   })
 }

@@ -1,10 +1,13 @@
 import { ArrowLeft, ArrowRight, Check, CircleHelp, X } from 'lucide-react'
 import { useState } from 'react'
+import type { Workshop } from '../../../workshops/format/workshop'
 import { shellWord } from '../../../workshops/play/install'
 import { excerptOf } from '../../../workshops/play/lines'
 import { type CheckResult, verify } from '../../../workshops/play/scripts'
 import { Button } from '../../base/controls/button'
 import { saveTabs } from '../../commands/shell/tab-files'
+import { consentStateOf } from '../../session/downloads/consent-state'
+import type { Session } from '../../session/owners/session'
 import { updatePlace, workshopStore } from '../../session/teaching/open-workshop'
 import { Warning } from './code-block'
 import { preparationStore } from './prepare'
@@ -18,6 +21,19 @@ const verdicts = {
     text: "This step can't be checked here.",
     tone: 'text-amber',
   },
+}
+
+/** Without a file that it couldn't download, a check's failure means nothing. */
+async function runCheck(
+  session: Session,
+  workshop: Workshop,
+  script: string,
+): Promise<CheckResult> {
+  await saveTabs(session)
+  consentStateOf(session).failure = undefined
+  const result = await verify(session.engine.lab, workshop, script)
+  const detail = result.verdict === 'failed' && consentStateOf(session).failure
+  return detail ? { verdict: 'not-simulated', detail } : result
 }
 
 /** The state of the setup, a step's check, and the buttons to the pages around this one. */
@@ -39,8 +55,7 @@ export function Footer({ page }: { readonly page: number }) {
     const session = presentOf(run)
     const running = { page }
     setLatest(running)
-    await saveTabs(session)
-    const result = await verify(session.engine.lab, workshop, script)
+    const result = await runCheck(session, workshop, script)
     const others =
       workshopStore(run)
         .getState()

@@ -1,7 +1,9 @@
+import { zipSync } from 'fflate'
 import { keys, setMany } from 'idb-keyval'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { renderPage, type TestPage } from '../../../testing/page/page'
 import { openPicked } from '../../editor/files/open-chosen'
+import { openLink } from '../../editor/files/open-url'
 import { findTab } from '../../editor/tabs/tabs'
 import { consentStateOf } from '../../session/downloads/consent-state'
 import { store } from '../../session/runs/storage'
@@ -150,4 +152,21 @@ it('opens a workshop that version 1.1 stored, and deletes its files with its las
   await page.wait(2_000)
   void deleteUnlockedRuns()
   await page.shows(async () => expect(await keys(store())).not.toContain(key))
+})
+
+it('starts no workshop from a link that promises to apply nothing', async () => {
+  const page = await renderPage({ spec })
+  const url = 'https://courses.example.dev/a.zip'
+  const zip = zipSync({ 'a.md': Uint8Array.from(Buffer.from(fence('kubectl get pods'))) })
+  const fetching = vi.spyOn(globalThis, 'fetch').mockResolvedValue(new Response(zip))
+  onTestFinished(() => fetching.mockRestore())
+  void page.owner.features.openWorkshop?.({ url, isLinked: true })
+  await page.shows(() => page.byText(/^This opens a workshop/))
+  await page.click(page.byText('Cancel'))
+  expect(fetching).not.toHaveBeenCalled()
+
+  void openLink(page.session, `#open=${url}`)
+  await page.click(await page.shows(() => page.byText('Allow site')))
+  await page.shows(() => expect(page.text('opening')).toMatch(/Open instructions.*no manifests/))
+  expect(page.has('workshop')).toBe(false)
 })

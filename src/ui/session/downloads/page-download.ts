@@ -28,8 +28,9 @@ export interface PageDownload {
   readonly signal: AbortSignal
   /** True if the user entered the URL in a dialog. */
   readonly isEntered?: boolean
-  /** True if the URL is from an `#open=` link. */
+  /** True if the URL is from an `#open=` or `#workshop=` link. */
   readonly isLinked?: boolean
+  readonly isWorkshop?: boolean | undefined
   /** Replaces the limit for a file that the run stores. */
   readonly bytesMax?: number
 }
@@ -47,6 +48,13 @@ export async function downloadInPage(
   session: Session,
   request: PageDownload,
 ): Promise<DownloadResult> {
+  const result = await attemptDownload(session, request)
+  if ('reason' in result && result.reason !== 'unresolved')
+    consentStateOf(session).failure = result.message
+  return result
+}
+
+async function attemptDownload(session: Session, request: PageDownload): Promise<DownloadResult> {
   const { workshop } = workshopStore(session.page.run).getState()
   const own =
     workshop &&
@@ -93,7 +101,7 @@ export async function obtainConsent(
   routes: readonly DownloadRoute[],
 ): Promise<boolean> {
   const { page } = session
-  const { url, isEntered = false, isLinked = false } = download
+  const { url, isEntered = false, isLinked = false, isWorkshop } = download
   const { hasTyped, confirmedSites } = consentStateOf(session)
   const site = new URL(url).host
   const isUserInitiated = isEntered || (hasTyped && !isLinked)
@@ -101,7 +109,15 @@ export async function obtainConsent(
   if (isRemembered && (isUserInitiated || confirmedSites.has(site))) return true
   const hosts = routes.flatMap((route) => (route.isMirrored ? [] : route.url.host))
   const server = hosts.length > 1 ? `${site} (${hosts.join(', ')})` : hosts[0]
-  const question = { kind: 'consent', url, site, server, isUserInitiated, isLinked } as const
+  const question = {
+    kind: 'consent',
+    url,
+    site,
+    server,
+    isUserInitiated,
+    isLinked,
+    isWorkshop,
+  } as const
   if (!(await askUnlessQuiet(session, download, question))) return false
   confirmedSites.add(site)
   if (!allowSite(site)) unsavedSites(page).add(site)

@@ -13,6 +13,7 @@ export interface ConsentQuestion {
   readonly isUserInitiated: boolean
   /** True for an `#open=` link. */
   readonly isLinked: boolean
+  readonly isWorkshop?: boolean | undefined
 }
 
 /** Asks for the content of a file that couldn't be fetched. */
