@@ -90,12 +90,13 @@ class Check {
     return { ...this.#report, standIns: [...this.#student.standIns].sort() }
   }
 
-  /** Undefined, with a warning, if one of several pages can't be read. */
+  /** Undefined, with a warning, if one of a course's pages can't be read. */
   #parse({ path }: WorkshopPage): ParsedPage | undefined {
     try {
       return parsePage(this.#workshop, path)
     } catch (error) {
-      if (!(error instanceof OpenError) || this.#workshop.pages.length === 1) throw error
+      const { pages, scenario } = this.#workshop
+      if (!(error instanceof OpenError) || pages.length === 1 || scenario !== undefined) throw error
       return void this.#report.warnings.push(error.message)
     }
   }

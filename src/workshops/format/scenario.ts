@@ -26,7 +26,7 @@ const stringOf = (value: unknown): string => (typeof value === 'string' ? value.
 export function findScenarios(source: WorkshopFiles): readonly string[] {
   return [...source.files.keys()]
     .filter((path) => baseName(path).toLowerCase() === 'index.json')
-    .filter((path) => /"(details"\s*:\s*\{|imageid")/.test(readTextOrNone(source, path)))
+    .filter((path) => /"(details"\s*:\s*\{|imageid")|^\s*$/.test(readTextOrNone(source, path)))
     .map(parentOf)
     .sort(compareNaturally)
 }

@@ -45,6 +45,13 @@ describe('exits with 2 for', () => {
     ['another kind of file', { 'a.txt': '' }, 'a.txt', 'Name a folder'],
     ['a damaged archive', { 'a.zip': 'text' }, 'a.zip', "It's damaged"],
     ['invalid JSON', { 'index.json': '{"details": {},\n}' }, '.', 'on line 2'],
+    ['an empty index', { 'index.json': '', 'a.md': '' }, '.', "isn't valid JSON"],
+    [
+      'a step that is no text',
+      { 'index.json': index({ intro: { text: 'a.md' }, finish: {} }), 'a.md': 'some text\0' },
+      '.',
+      "isn't a text file",
+    ],
     ['a missing file', withIntro('a.md'), 'index.json', "is a.md, which doesn't exist"],
     ['a path that leaves the folder', withIntro('../a.md'), '.', 'outside the folder'],
   ])('%s', async (_, files, arg, message) => {

@@ -32,7 +32,7 @@ export async function workshopCommand(args: readonly string[], cwd: string): Pro
   const reports: (WorkshopReport & { path: string })[] = []
   let unreadCount = 0
   const reportUnread = (arg: string, error: unknown): [] => {
-    const failure = readError(arg, error)
+    const failure = readError(arg === '.' ? 'this folder' : arg, error)
     if (!(failure instanceof OpenError || failure instanceof PlayError)) throw failure
     console.error(printable(failure.message))
     unreadCount += 1
