@@ -65,7 +65,7 @@ function Sources() {
         detail: `Continue on page ${place.page + 1}`,
         async run() {
           if (!(await continueWorkshop(page, (other) => keyOf(other) === keyOf(place))))
-            throw new Error('It is open in another tab. Continue there, or close that tab.')
+            throw new Error('Its run was deleted. Open its files again.')
         },
       })),
     { title: 'Your first app', detail: 'An example', run: () => open({ url: 'example' }) },

@@ -77,7 +77,7 @@ export async function startWorkshop(
   await show(page, { spec: workshopSpec(workshop), id: await claimNewRunId(), workshop: place })
 }
 
-/** Continues the latest run whose place matches. False if there is none, or another tab has it. */
+/** Continues the latest run whose place matches. False if there is none. */
 export async function continueWorkshop(
   page: Page,
   matches: (place: WorkshopPlace) => boolean,
@@ -90,8 +90,14 @@ export async function continueWorkshop(
   const stored = (await allRuns().catch(() => [])).find(
     ({ workshop }) => workshop && matches(workshop),
   )
-  const start = stored && (await claimStoredRun(stored.id))
-  if (!start?.workshop) return false
+  if (!stored) return false
+  const start = await claimStoredRun(stored.id)
+  if (!start?.workshop) {
+    // A new run would become the latest, and the student's work could then be pruned.
+    openDialog(page, undefined)
+    notify(page, 'This workshop is open in another tab. Continue there, or close that tab.', 'bad')
+    return true
+  }
   await show(page, {
     ...start,
     workshop: { ...start.workshop, earlierTabs: page.editor.tabVersions() },

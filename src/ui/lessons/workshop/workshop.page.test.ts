@@ -6,6 +6,7 @@ import { openPicked } from '../../editor/files/open-chosen'
 import { openLink } from '../../editor/files/open-url'
 import { findTab } from '../../editor/tabs/tabs'
 import { consentStateOf } from '../../session/downloads/consent-state'
+import { lockManager } from '../../session/runs/locks'
 import { store } from '../../session/runs/storage'
 import { deleteUnlockedRuns } from '../../session/runs/tab-run'
 import stored from './testdata/stored.json'
@@ -56,8 +57,24 @@ it('runs the example, and continues it after a reload and after an exit', async 
   await press(page, /^Run: kubectl apply/)
   await prints(page, 'configmap/theirs created')
 
+  const lockName = `kubarium.run.${page.owner.run.start.id}`
   await page.choose('workshop-menu', 'exit')
   await page.shows(() => expect(page.has('workshop')).toBe(false))
+  let closeOtherTab = () => {}
+  void lockManager().request(
+    lockName,
+    {},
+    () =>
+      new Promise<void>((resolve) => {
+        closeOtherTab = resolve
+      }),
+  )
+  await page.wait()
+  void page.owner.features.openWorkshop?.({ url: 'example' })
+  await page.shows(() => expect(page.text('notice')).toContain('open in another tab'))
+  expect(page.has('workshop')).toBe(false)
+  closeOtherTab()
+  await page.wait()
   void page.owner.features.openWorkshop?.({ url: 'example' })
   await page.shows(() => page.get('workshop', { page: '3' }))
   await page.untilReady('web-', 2)
