@@ -10,7 +10,7 @@ import { postponedRunStore } from '../session/runs/postponed-run'
 import { switchRun } from '../session/runs/switch-run'
 import { taskStore } from '../session/runs/task'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
-import { workshopPlaceOf } from '../session/teaching/open-workshop'
+import { workshopProgressOf } from '../session/teaching/open-workshop'
 import { notify, select } from '../session/view/ui-state'
 import { applySharedPage } from './apply-shared-page'
 import { commonFeatures } from './common-features'
@@ -84,6 +84,6 @@ const restorePageState = perRun((run) => {
 const storePresent = perSession((session) => {
   const { page, spec } = session
   persistRun(page.run)
-  if (spec.nodes || workshopPlaceOf(page)) return
+  if (spec.nodes || workshopProgressOf(page)) return
   whenUp(session, () => lessonTabStore(page).getState().isOpen || writeSetting('spec', spec))
 })

@@ -9,7 +9,7 @@ import { messageListStore } from '../narrator/message-list-state'
 import type { Session } from '../session/owners/session'
 import type { Source } from '../session/sources/derive'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
-import { workshopPlaceOf } from '../session/teaching/open-workshop'
+import { workshopProgressOf } from '../session/teaching/open-workshop'
 import { storyStore } from '../session/teaching/story-state'
 import { browserSizeStore, isBrowserOpenOf } from '../session/view/browser-state'
 import { chartStore, showChart } from '../session/view/chart-state'
@@ -31,7 +31,7 @@ function layersOf(session: Session): readonly Layer[] {
   const size = browserSizeStore(page)
   // A lesson opens the terminal for its step, so only its button closes it.
   const hasTerminal = () =>
-    shell.getState().isOpen && !lessonTabStore(page).getState().isOpen && !workshopPlaceOf(page)
+    shell.getState().isOpen && !lessonTabStore(page).getState().isOpen && !workshopProgressOf(page)
   return [
     [presenter, () => presenter.getState().on, presenter.getState().toggle],
     [shell, hasTerminal, shell.getState().hide],

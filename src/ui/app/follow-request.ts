@@ -4,7 +4,7 @@ import { shellStore } from '../commands/shell/shell-state'
 import type { Session } from '../session/owners/session'
 import { openRunSession, switchRun } from '../session/runs/switch-run'
 import { claimNewRunId } from '../session/runs/tab-run'
-import { workshopPlaceOf } from '../session/teaching/open-workshop'
+import { workshopProgressOf } from '../session/teaching/open-workshop'
 import { notify } from '../session/view/ui-state'
 
 /**
@@ -14,11 +14,15 @@ import { notify } from '../session/view/ui-state'
 export async function followRequest(from: Session, { spec, line }: ClusterRequest): Promise<void> {
   const { page } = from
   const { run } = page
-  const place = workshopPlaceOf(page)
+  const progress = workshopProgressOf(page)
   const preparedAt = Object.fromEntries(
-    Object.keys(place?.preparedAt ?? {}).map((part) => [part, 0]),
+    Object.keys(progress?.preparedAt ?? {}).map((part) => [part, 0]),
   )
-  const start = { spec, workshop: place && { ...place, preparedAt }, id: await claimNewRunId() }
+  const start = {
+    spec,
+    workshop: progress && { ...progress, preparedAt },
+    id: await claimNewRunId(),
+  }
   const session = openRunSession(page, start)
   const errors = await new Promise<readonly string[]>((resolve, reject) => {
     session.engine.onFailure(reject)

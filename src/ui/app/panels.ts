@@ -10,7 +10,7 @@ import { perSession } from '../session/owners/stores'
 import { derive } from '../session/sources/derive'
 import { useValue } from '../session/sources/hooks'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
-import { workshopPlaceOf } from '../session/teaching/open-workshop'
+import { workshopProgressOf } from '../session/teaching/open-workshop'
 import { storyStore } from '../session/teaching/story-state'
 import { isBrowserOpenOf } from '../session/view/browser-state'
 import {
@@ -51,7 +51,7 @@ export const openPanelsOf = perSession((session) => {
       // Presenter mode and a small window show the lesson at the bottom of the page instead.
       lesson: lesson.isOpen
         ? !(isPresenting && !lesson.examView) && !small.matches()
-        : !!workshopPlaceOf(page),
+        : !!workshopProgressOf(page),
       follow: stores.story.getState().request !== undefined,
       connection: stores.connection.getState().isOpen,
     }
@@ -102,7 +102,7 @@ export function isPanelShown(
   // A phone has room for one drawer.
   if (small.matches() && panel === 'browser') return front === panel
   if (small.matches() && panel === 'terminal' && front === 'browser') return false
-  const isPresenting = presenterStore(page).getState().on && !workshopPlaceOf(page)
+  const isPresenting = presenterStore(page).getState().on && !workshopProgressOf(page)
   if (isDrawer(panel)) return open.includes(panel) && (!isPresenting || isDrawer(front))
   return (isPresenting ? front : frontTab(page, open)) === panel
 }

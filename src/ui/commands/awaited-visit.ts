@@ -9,7 +9,7 @@ import type { Session } from '../session/owners/session'
 import { perSession } from '../session/owners/stores'
 import { waitFor } from '../session/sources/wait-for'
 import { isLessonRun } from '../session/teaching/lesson-run'
-import { workshopPlaceOf } from '../session/teaching/open-workshop'
+import { workshopProgressOf } from '../session/teaching/open-workshop'
 import { editorLinkOf } from '../session/work/editor-link'
 import { virtualWait } from './virtual-wait'
 import {
@@ -32,7 +32,8 @@ const latestOf = perSession((): { visit?: AwaitedVisit } => ({}))
 
 /** A later call cancels this one, and so does a stream that the user starts or stops. */
 export async function visitWhenReady(session: Session, visit: AwaitedVisit): Promise<void> {
-  if (!supports(session, 'traffic') || isLessonRun(session) || workshopPlaceOf(session.page)) return
+  if (!supports(session, 'traffic') || isLessonRun(session) || workshopProgressOf(session.page))
+    return
   const { lab, ended } = session
   const store = visitorChoiceStore(session)
   const url = shownStream(session)?.url

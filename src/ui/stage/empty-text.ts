@@ -7,7 +7,7 @@ import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'
 import { useDerived } from '../session/sources/hooks'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
-import { workshopPlaceOf } from '../session/teaching/open-workshop'
+import { workshopProgressOf } from '../session/teaching/open-workshop'
 import { viewStore } from '../session/view/view-settings'
 import { useCells, useStageContext } from './stage-context'
 
@@ -41,7 +41,7 @@ export function useEmptyText(): string {
     return podGap ? '' : 'No pods.'
   }
   if (!ready) return ''
-  if (isInLesson || isEmbedded || workshopPlaceOf(session.page)) return 'No pods yet.'
+  if (isInLesson || isEmbedded || workshopProgressOf(session.page)) return 'No pods yet.'
   if (spec.workers === 0 && !spec.nodes && model.workers.length === 0)
     return 'No workers, so pods stay Pending. Start a new cluster with some.'
   return editorOpen

@@ -46,12 +46,12 @@ export function isFileText(text: string, language: string): boolean {
   )
 }
 
-type Place = WorkingDirectory & Pick<WorkshopFiles, 'files'>
+type ExistingFiles = WorkingDirectory & Pick<WorkshopFiles, 'files'>
 
 /** Returns each block's file. Undefined for commands, output and a fragment of a file. */
 export function suggestFiles(
   blocks: readonly FoundBlock[],
-  { directory, links, files }: Place,
+  { directory, links, files }: ExistingFiles,
 ): readonly (SuggestedFile | undefined)[] {
   const texts = new Map<string, string>()
   return blocks.map(({ text, parts, info }, index) => {

@@ -13,7 +13,7 @@ import type { WorkshopFiles } from './workshop'
 
 export const isMarkdown = (path: string): boolean => /\.(md|markdown|mdx)$/i.test(path)
 export const isPicture = (path: string): boolean => /\.(avif|gif|jpe?g|png|svg|webp)$/i.test(path)
-/** Slides, films and fonts, which neither the reader nor a command can use. */
+/** Slides, videos and fonts, which neither the reader nor a command can use. */
 const isMedia = (path: string): boolean =>
   /\.(docx?|drawio|eot|map|mov|mp[34]|od[gpt]|pdf|pptx?|psd|ttf|webm|woff2?|xcf)$/i.test(path)
 

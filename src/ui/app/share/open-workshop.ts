@@ -30,7 +30,7 @@ export async function openWorkshop(page: Page, source: WorkshopSource): Promise<
       url,
     })
   }
-  const continueStored = () => continueWorkshop(page, (place) => place.url === url)
+  const continueStored = () => continueWorkshop(page, (stored) => stored.url === url)
   if (url && !navigator.onLine && (await continueStored())) return
   // A page on GitHub needs the files beside it.
   const repository =

@@ -7,7 +7,7 @@ import { recordTerminalInput } from '../../session/downloads/consent-state'
 import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
 import { lessonTabStore } from '../../session/teaching/lesson-tab'
-import { workshopPlaceOf } from '../../session/teaching/open-workshop'
+import { workshopProgressOf } from '../../session/teaching/open-workshop'
 import { hiddenReasonName, spoilersOf } from '../../session/teaching/spoilers'
 import type { ShellContainer } from './shell-state'
 
@@ -42,7 +42,7 @@ const openedShellsOf = perSession(() => ({ count: 0 }))
 function resumeQuery(session: Session): ApiRequest['query'] {
   const isFirst = ++openedShellsOf(session).count === 1
   const isExam = lessonTabStore(session.page).getState().examView === 'screen'
-  return (isFirst && isExam) || workshopPlaceOf(session.page) ? { resume: 'true' } : {}
+  return (isFirst && isExam) || workshopProgressOf(session.page) ? { resume: 'true' } : {}
 }
 
 function requestFor(
@@ -99,7 +99,7 @@ export class ShellConnection {
 
   sendInput(text: string): void {
     // A workshop also types without a click, which mustn't count as the user's consent to downloads.
-    if (this.typist === 'user' || !workshopPlaceOf(this.#session.page))
+    if (this.typist === 'user' || !workshopProgressOf(this.#session.page))
       recordTerminalInput(this.#session)
     const bytes = Array.from(this.#encoder.encode(text), (byte) => String.fromCharCode(byte))
     const isUserAtWorkstation = this.typist === 'user' && 'shell' in this.#shell

@@ -6,7 +6,7 @@ import { isUp } from '../../session/engine/lab-store'
 import type { Session } from '../../session/owners/session'
 import { runStore } from '../../session/owners/stores'
 import { shareStructure } from '../../session/sources/structural-sharing'
-import { workshopPlaceOf } from '../../session/teaching/open-workshop'
+import { workshopProgressOf } from '../../session/teaching/open-workshop'
 import { notify } from '../../session/view/ui-state'
 import { awaitedIn } from '../awaited/awaited'
 import { isEarlierTab } from '../tabs/earlier-tabs'
@@ -54,7 +54,8 @@ export function watchCharts(session: Session): () => void {
           (one) => one.path === latest?.path || (one.app && !hasTab(one) && !hasUserContent(tab)),
         )
     // A workshop's charts open from its links.
-    if (awaitedIn(page, tab.id) || (workshopPlaceOf(page) && added?.path !== latest?.path)) return
+    if (awaitedIn(page, tab.id) || (workshopProgressOf(page) && added?.path !== latest?.path))
+      return
     if (added || (!shown && !tab.chart)) chartsStore(page.run).setState({ section: 'files' })
     if (added) await openChartFile(session, charts, firstFileOf(added))
   }

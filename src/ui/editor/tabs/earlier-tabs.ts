@@ -1,7 +1,7 @@
 // Keeps the tabs from before a workshop apart from its files, so that neither overwrites the other.
 import { digestOf } from '../../../lab/inspections/charts'
 import type { Page } from '../../session/owners/page'
-import { workshopPlaceOf } from '../../session/teaching/open-workshop'
+import { workshopProgressOf } from '../../session/teaching/open-workshop'
 import { notify } from '../../session/view/ui-state'
 import type { Tab } from './tab-storage'
 import { findTab, hasUserContent, tabsStore } from './tabs'
@@ -9,7 +9,7 @@ import { findTab, hasUserContent, tabsStore } from './tabs'
 export const tabVersion = ({ id, text }: Tab): string => `${id} ${digestOf(text)}`
 
 export const isEarlierTab = (page: Page, tab: Tab): boolean =>
-  workshopPlaceOf(page)?.earlierTabs.includes(tabVersion(tab)) === true
+  workshopProgressOf(page)?.earlierTabs.includes(tabVersion(tab)) === true
 
 /** Renames an earlier tab whose name a workshop's file needs. It is closed if nothing is lost. */
 export function freeTabName(page: Page, name: string, text: string): void {

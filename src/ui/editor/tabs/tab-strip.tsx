@@ -5,7 +5,7 @@ import { lazyComponent } from '../../base/loading/lazy-component'
 import { closeConnectionTest } from '../../commands/connection-test'
 import { usePage, useSession } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
-import { useHasWorkshop, workshopPlaceOf } from '../../session/teaching/open-workshop'
+import { useHasWorkshop, workshopProgressOf } from '../../session/teaching/open-workshop'
 import { storyStore } from '../../session/teaching/story-state'
 import { type Panel, raisePanel, showManifest } from '../../session/view/panel-order'
 import { notify, select } from '../../session/view/ui-state'
@@ -218,9 +218,9 @@ interface TabButtonProps {
   onClose(): void
 }
 
-/** The file of a chart, an app or a workshop shows its base name, and beside a namesake also its directory. */
+/** The file of a chart, an app or a workshop shows its base name, with its directory if that is ambiguous. */
 function labelOf(page: Page, name: string, tabs: readonly Tab[]): string {
-  if (!directoryOf(findTab(page, name) ?? {}) && !workshopPlaceOf(page)) return name
+  if (!directoryOf(findTab(page, name) ?? {}) && !workshopProgressOf(page)) return name
   const parts = name.split('/')
   const namesakes = tabs.filter((tab) => tab.name.split('/').at(-1) === parts.at(-1))
   return parts.slice(namesakes.length > 1 ? -2 : -1).join('/')

@@ -129,7 +129,7 @@ function RunButton({
   const { run } = useReading()
   const isQueued = typingStore.use(({ queued }) => queued.includes(command))
   const after = workshopStore.use(
-    ({ place }) => place?.typedAfter?.[commandKey(place.page, command)],
+    ({ progress }) => progress?.typedAfter?.[commandKey(progress.page, command)],
   )
   const start = (edited ?? command.text).split(/[\n\t]/)[0]!
   const outcome = readingStore.use(({ lines }) =>

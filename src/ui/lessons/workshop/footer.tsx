@@ -8,7 +8,7 @@ import { Button } from '../../base/controls/button'
 import { saveTabs } from '../../commands/shell/tab-files'
 import { consentStateOf } from '../../session/downloads/consent-state'
 import type { Session } from '../../session/owners/session'
-import { updatePlace, workshopStore } from '../../session/teaching/open-workshop'
+import { updateWorkshopProgress, workshopStore } from '../../session/teaching/open-workshop'
 import { Warning } from './code-block'
 import { preparationStore } from './prepare'
 import { presentOf, readingStore, useReading } from './reading'
@@ -41,7 +41,7 @@ export function Footer({ page }: { readonly page: number }) {
   const { run, workshop, goTo } = useReading()
   const [previous, current, next] = [-1, 0, 1].map((offset) => workshop.pages[page + offset])
   const isBusy = preparationStore.use((state) => state.isBusy !== false)
-  const hasPassed = workshopStore.use(({ place }) => place?.passed?.includes(page))
+  const hasPassed = workshopStore.use(({ progress }) => progress?.passed?.includes(page))
   /** `result` is undefined while the check runs. */
   const [latest, setLatest] = useState<{ readonly page: number; readonly result?: CheckResult }>()
   const isChecking = latest && !latest.result
@@ -59,8 +59,10 @@ export function Footer({ page }: { readonly page: number }) {
     const others =
       workshopStore(run)
         .getState()
-        .place?.passed?.filter((other) => other !== page) ?? []
-    updatePlace(run, { passed: result.verdict === 'passed' ? [...others, page] : others })
+        .progress?.passed?.filter((other) => other !== page) ?? []
+    updateWorkshopProgress(run, {
+      passed: result.verdict === 'passed' ? [...others, page] : others,
+    })
     setLatest((old) => (old === running ? { page, result } : old))
   }
   const cancel = () => {
@@ -125,7 +127,7 @@ function SetupNotes({ page }: { readonly page: number }) {
   const { isBusy, error } = preparationStore.use()
   const lines = readingStore.use((state) => state.lines)
   const { setup, pages } = workshop
-  const isStarting = workshopStore.use(({ place }) => place?.preparedAt.files === undefined)
+  const isStarting = workshopStore.use(({ progress }) => progress?.preparedAt.files === undefined)
   if (isBusy && isStarting) return <p className="workshop-note text-muted">Setting up…</p>
   const scripts = new Set([
     setup,

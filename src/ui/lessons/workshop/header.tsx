@@ -5,7 +5,7 @@ import { findScenarios } from '../../../workshops/format/scenario'
 import { MenuButton, type MenuGroups } from '../../base/controls/menu-button'
 import { lazyComponent } from '../../base/loading/lazy-component'
 import { restartRun } from '../../session/runs/switch-run'
-import { workshopPlaceOf } from '../../session/teaching/open-workshop'
+import { workshopProgressOf } from '../../session/teaching/open-workshop'
 import { notify } from '../../session/view/ui-state'
 import { useReading } from './reading'
 import { exitWorkshop, loadFiles, startWorkshop } from './start'
@@ -21,7 +21,7 @@ export function Header({ page }: { readonly page: number }) {
   const { pages, preset: own, workers } = workshop
   const contents = (): MenuGroups => [
     pages.map(({ title }, index) => {
-      const isPassed = workshopPlaceOf(run.page)?.passed?.includes(index)
+      const isPassed = workshopProgressOf(run.page)?.passed?.includes(index)
       const label = `${index + 1}. ${title}${isPassed ? ' (passed)' : ''}`
       return { id: `page-${index}`, label, pressed: index === page, run: () => goTo(index) }
     }),
@@ -31,7 +31,7 @@ export function Header({ page }: { readonly page: number }) {
     notify(run.page, 'Restarted with the original files. Your earlier cluster stays in Runs.')
   }
   const chooseScenario = async () => {
-    const { id, url } = workshopPlaceOf(run.page)!
+    const { id, url } = workshopProgressOf(run.page)!
     await startWorkshop(run.page, (await loadFiles(run.page, id)) ?? workshop, { url })
   }
   const options = (): MenuGroups => [

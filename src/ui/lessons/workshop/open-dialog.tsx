@@ -7,7 +7,7 @@ import { TextField } from '../../base/controls/fields'
 import { usePage } from '../../session/owners/contexts'
 import type { WorkshopSource } from '../../session/owners/features'
 import { allRuns } from '../../session/runs/storage'
-import type { WorkshopPlace } from '../../session/runs/workshop-place'
+import type { WorkshopProgress } from '../../session/runs/workshop-progress'
 import { openDialog } from '../../session/view/ui-state'
 import { FileButton } from '../homework/file-button'
 import { servedWorkshops } from './served'
@@ -30,12 +30,12 @@ export default function WorkshopDialog() {
   )
 }
 
-const keyOf = ({ id, scenario }: WorkshopPlace): string => `${id} ${scenario}`
+const keyOf = ({ id, scenario }: WorkshopProgress): string => `${id} ${scenario}`
 
 function Sources() {
   const page = usePage()
   const [url, setUrl] = useState('')
-  const [begun, setBegun] = useState<readonly WorkshopPlace[]>([])
+  const [begun, setBegun] = useState<readonly WorkshopProgress[]>([])
   useEffect(() => {
     allRuns().then(
       (runs) => setBegun(runs.flatMap(({ workshop }) => workshop ?? [])),
@@ -59,12 +59,12 @@ function Sources() {
       run: () => open(served),
     })),
     ...begun
-      .filter((place) => place === begun.find((other) => keyOf(other) === keyOf(place)))
-      .map((place) => ({
-        title: place.title,
-        detail: `Continue on page ${place.page + 1}`,
+      .filter((progress) => progress === begun.find((other) => keyOf(other) === keyOf(progress)))
+      .map((progress) => ({
+        title: progress.title,
+        detail: `Continue on page ${progress.page + 1}`,
         async run() {
-          if (!(await continueWorkshop(page, (other) => keyOf(other) === keyOf(place))))
+          if (!(await continueWorkshop(page, (other) => keyOf(other) === keyOf(progress))))
             throw new Error('Its run was deleted. Open its files again.')
         },
       })),

@@ -11,7 +11,7 @@ import type { Run } from '../../session/owners/run'
 import type { Session } from '../../session/owners/session'
 import { perRun, perSession, runStore } from '../../session/owners/stores'
 import { flushRun } from '../../session/runs/persist-run'
-import { updatePlace, workshopStore } from '../../session/teaching/open-workshop'
+import { updateWorkshopProgress, workshopStore } from '../../session/teaching/open-workshop'
 import { setExercise, spoilersOf } from '../../session/teaching/spoilers'
 import { changeDirectory, enqueue, selectShell, typeUnasked } from './typing'
 
@@ -40,7 +40,8 @@ export function preparePage(
   if (!workshop || before === page) return
   latestOf(session).page = page
   // The user has continued from an earlier moment, in which the checks may not pass.
-  if (before === undefined && firstSessionOf(run) !== session) updatePlace(run, { passed: [] })
+  if (before === undefined && firstSessionOf(run) !== session)
+    updateWorkshopProgress(run, { passed: [] })
   void enqueue(session, async () => {
     const { lab } = session.engine
     preparationStore(run).setState({ isBusy: true })
@@ -66,12 +67,12 @@ const timeOf = async (lab: LabChannel) => (await lab.state()).time
 /** Runs a part unless the run has it already. A part that the user has gone back before runs again. */
 async function once(run: Run, part: string, prepare: () => Promise<unknown>): Promise<boolean> {
   const now = await timeOf(run.present.engine.lab)
-  const times = Object.entries(workshopStore(run).getState().place?.preparedAt ?? {})
+  const times = Object.entries(workshopStore(run).getState().progress?.preparedAt ?? {})
   const preparedAt = Object.fromEntries(times.filter(([, time]) => time <= now))
-  updatePlace(run, { preparedAt })
+  updateWorkshopProgress(run, { preparedAt })
   if (part in preparedAt) return false
   await prepare()
-  updatePlace(run, { preparedAt: { ...preparedAt, [part]: now } })
+  updateWorkshopProgress(run, { preparedAt: { ...preparedAt, [part]: now } })
   await flushRun(run.page)
   return true
 }

@@ -15,12 +15,12 @@ import type { RunStart } from '../../session/runs/run-start'
 import { allRuns, BACKGROUND_TIMEOUT_MS, store, workshopKey } from '../../session/runs/storage'
 import { switchRun } from '../../session/runs/switch-run'
 import { claimNewRunId, claimStoredRun, savedSpec } from '../../session/runs/tab-run'
-import type { WorkshopPlace } from '../../session/runs/workshop-place'
-import { workshopPlaceOf } from '../../session/teaching/open-workshop'
+import type { WorkshopProgress } from '../../session/runs/workshop-progress'
+import { workshopProgressOf } from '../../session/teaching/open-workshop'
 import { notify, openDialog } from '../../session/view/ui-state'
 import { leaveLesson } from '../track-lesson'
 
-type Origin = Pick<WorkshopPlace, 'url' | 'scenario'>
+type Origin = Pick<WorkshopProgress, 'url' | 'scenario'>
 
 /** The folder with several scenarios among which the dialog lets the user choose. */
 export const collectionStore = pageStore<{ readonly source?: WorkshopFiles } & Origin>(() => ({}))
@@ -56,7 +56,10 @@ export async function startWorkshop(
   )
   if (
     url &&
-    (await continueWorkshop(page, (place) => place.id === id && place.scenario === scenario))
+    (await continueWorkshop(
+      page,
+      (progress) => progress.id === id && progress.scenario === scenario,
+    ))
   )
     return
   const { title, pages } = workshop
@@ -65,7 +68,7 @@ export async function startWorkshop(
     pages.findIndex(({ path }) => url && path === baseName(url)),
   )
   page.editor.closeStarter()
-  const place = {
+  const progress = {
     id,
     title,
     scenario,
@@ -74,15 +77,15 @@ export async function startWorkshop(
     page: first,
     preparedAt: {},
   }
-  await show(page, { spec: workshopSpec(workshop), id: await claimNewRunId(), workshop: place })
+  await show(page, { spec: workshopSpec(workshop), id: await claimNewRunId(), workshop: progress })
 }
 
-/** Continues the latest run whose place matches. False if there is none. */
+/** Continues the latest run whose progress matches. False if there is none. */
 export async function continueWorkshop(
   page: Page,
-  matches: (place: WorkshopPlace) => boolean,
+  matches: (progress: WorkshopProgress) => boolean,
 ): Promise<boolean> {
-  const current = workshopPlaceOf(page)
+  const current = workshopProgressOf(page)
   if (current && matches(current)) {
     openDialog(page, undefined)
     return true

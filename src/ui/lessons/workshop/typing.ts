@@ -10,7 +10,7 @@ import { recordTerminalInput } from '../../session/downloads/consent-state'
 import type { Session } from '../../session/owners/session'
 import { perSession, sessionStore } from '../../session/owners/stores'
 import { waitFor } from '../../session/sources/wait-for'
-import { updatePlace, workshopPlaceOf } from '../../session/teaching/open-workshop'
+import { updateWorkshopProgress, workshopProgressOf } from '../../session/teaching/open-workshop'
 import { raisePanel } from '../../session/view/panel-order'
 import { notify } from '../../session/view/ui-state'
 
@@ -118,9 +118,9 @@ export function runCommand(session: Session, command: Command, edited?: string):
     const keyboard = await enterDirectory(session, tab)
     const { lastId } = await readLines(session.engine.lab)
     const [placeholder] = edited === undefined ? command.placeholders : []
-    const place = workshopPlaceOf(session.page)!
-    updatePlace(session.page.run, {
-      typedAfter: { ...place.typedAfter, [commandKey(place.page, command)]: lastId },
+    const progress = workshopProgressOf(session.page)!
+    updateWorkshopProgress(session.page.run, {
+      typedAfter: { ...progress.typedAfter, [commandKey(progress.page, command)]: lastId },
     })
     if (placeholder) keyboard.offerLine(oneLine(command.text), placeholder)
     else await typeCommand(keyboard, edited ?? command.text)
@@ -168,7 +168,7 @@ async function waitForTurn(
   // Many courses leave it to the student to exit a pod's shell. A scenario's nodes have kubectl.
   const isForOwnComputer =
     /^(kubectl|helm|minikube|kind)$/.test(firstWord(command.text)) &&
-    workshopPlaceOf(session.page)?.scenario === undefined
+    workshopProgressOf(session.page)?.scenario === undefined
   let isWaiting = true
   const choice = await new Promise<BusyChoice | boolean>((choose) => {
     const ask = () => {

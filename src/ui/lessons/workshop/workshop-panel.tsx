@@ -12,7 +12,7 @@ import { UnshowablePage } from '../../base/html/limits'
 import { useInspection } from '../../session/engine/use-inspection'
 import { useRun } from '../../session/owners/contexts'
 import type { Run } from '../../session/owners/run'
-import { updatePlace, workshopStore } from '../../session/teaching/open-workshop'
+import { updateWorkshopProgress, workshopStore } from '../../session/teaching/open-workshop'
 import { raisePanel } from '../../session/view/panel-order'
 import { Warning } from './code-block'
 import { Footer } from './footer'
@@ -27,7 +27,7 @@ import { cancelQueued } from './typing'
 export default function WorkshopPanel({ isHidden }: { readonly isHidden: boolean }) {
   const run = useRun((run) => run)
   const workshop = workshopStore.use((state) => state.workshop)
-  const page = workshopStore.use(({ place }) => place?.page ?? 0)
+  const page = workshopStore.use(({ progress }) => progress?.page ?? 0)
   const isRewind = useRun((run) => run.isRewind)
   const [failure, setFailure] = useState<Error>()
   useEffect(() => void load(run).catch(setFailure), [run])
@@ -60,15 +60,15 @@ export default function WorkshopPanel({ isHidden }: { readonly isHidden: boolean
 }
 
 async function load(run: Run): Promise<void> {
-  const { place, workshop } = workshopStore(run).getState()
-  if (!place || workshop) return
+  const { progress, workshop } = workshopStore(run).getState()
+  if (!progress || workshop) return
   raisePanel(run.page, 'lesson')
-  const source = await loadFiles(run.page, place.id)
+  const source = await loadFiles(run.page, progress.id)
   if (!source)
     throw new OpenError(
-      `This browser no longer has the pages of ${place.title}. Open it again from Learn.`,
+      `This browser no longer has the pages of ${progress.title}. Open it again from Learn.`,
     )
-  workshopStore(run).setState({ workshop: readWorkshop(source, place.scenario) })
+  workshopStore(run).setState({ workshop: readWorkshop(source, progress.scenario) })
 }
 
 function LinesPoll({ run }: { readonly run: Run }) {
@@ -100,12 +100,12 @@ interface ReaderProps {
 function Reader({ run, workshop, page, isHidden }: ReaderProps) {
   const { path, title } = workshop.pages[page]!
   const body = useRef<HTMLElement>(null)
-  /** The latest place that the user chose. Undefined after a reload. */
+  /** The latest anchor that the user chose. Undefined after a reload. */
   const [target, setTarget] = useState<{ readonly anchor: string }>()
   const reading = useMemo(() => {
     const goTo = (next: number, anchor = '') => {
       cancelQueued(run.present)
-      updatePlace(run, { page: next, scrollTop: 0 })
+      updateWorkshopProgress(run, { page: next, scrollTop: 0 })
       setTarget({ anchor })
     }
     return { run, workshop, path, goTo, ...readPage(workshop, path) }
@@ -141,7 +141,7 @@ function Reader({ run, workshop, page, isHidden }: ReaderProps) {
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
         tabIndex={0}
         onScroll={({ currentTarget: { scrollTop } }) =>
-          !isHidden && updatePlace(run, { scrollTop })
+          !isHidden && updateWorkshopProgress(run, { scrollTop })
         }
       >
         {page === 0 && workshop.warnings.length > 0 && (
@@ -158,7 +158,7 @@ function Reader({ run, workshop, page, isHidden }: ReaderProps) {
 }
 
 async function restoreScroll(run: Run, body: HTMLElement): Promise<void> {
-  const { scrollTop = 0 } = workshopStore(run).getState().place ?? {}
+  const { scrollTop = 0 } = workshopStore(run).getState().progress ?? {}
   await Promise.allSettled(
     [...body.querySelectorAll('img')].map(async (picture) => picture.decode()),
   )

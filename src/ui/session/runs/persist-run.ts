@@ -113,7 +113,7 @@ class RunPersister {
     const before = this.#last
     if (!isUp(lab.get())) return
     // It is read first, so that it never counts a script whose input isn't stored.
-    const workshop = workshopStore(this.#run).getState().place
+    const workshop = workshopStore(this.#run).getState().progress
     const { inputs, time, traceHash, objects, state } = await client.lab.run(before?.inputs ?? 0)
     const outcome = shareStructure(this.#outcome, { objects, state })
     const { selection } = uiStore(this.#run).getState()

@@ -4,7 +4,7 @@ import type { RunHistory } from '../../../lab/runs/run'
 import type { ClusterSpec } from '../../../lab/spec/spec'
 import type { Subject } from '../subject'
 import type { CopyRecord } from './copy-record'
-import type { WorkshopPlace } from './workshop-place'
+import type { WorkshopProgress } from './workshop-progress'
 
 /** Everything needed to start a run in a tab: a new cluster, or a recorded run to replay. */
 export interface RunStart {
@@ -34,7 +34,7 @@ export interface RunStart {
   readonly arrangement?: 'machines' | 'app' | undefined
   /** Undefined unless the run began as a copy of a real cluster. */
   readonly copy?: CopyRecord | undefined
-  readonly workshop?: WorkshopPlace | undefined
+  readonly workshop?: WorkshopProgress | undefined
   /** Whether the run has the demo app and its guide. */
   readonly isFirstVisit?: boolean
   /** What the page shows while a new cluster boots. Undefined if it shows the boot. */

@@ -10,7 +10,7 @@ import { isEmbedded } from '../../base/modes/embedded'
 import { storageKey, storageName } from '../../base/saved-data'
 import type { Subject } from '../subject'
 import type { CopyRecord } from './copy-record'
-import type { WorkshopPlace } from './workshop-place'
+import type { WorkshopProgress } from './workshop-progress'
 
 /**
  * A run's record in IndexedDB. Its inputs are stored under separate keys, one piece for each write
@@ -37,7 +37,7 @@ export interface StoredRun extends Build {
   readonly note?: string | undefined
   /** When the exercise began, in virtual microseconds. Undefined if the run isn't an exercise. */
   readonly exerciseFrom?: number | undefined
-  readonly workshop?: WorkshopPlace | undefined
+  readonly workshop?: WorkshopProgress | undefined
 }
 
 /** A stored run with the name that the user gave it, if any. */

@@ -12,7 +12,7 @@ import { restoreDirection } from '../view/direction-state'
 import { flushRun } from './persist-run'
 import type { RunStart } from './run-start'
 import { claimNewRunId, engineNameFor, withHistorySkipped } from './tab-run'
-import { restartedPlace } from './workshop-place'
+import { restartedProgress } from './workshop-progress'
 
 /** Starts a run's engine in the background. The caller closes the session, or passes it to `switchRun`. */
 export function openRunSession(page: Page, start: RunStart): Session {
@@ -40,8 +40,11 @@ export async function switchRun(run: Run, next: RunStart, opened?: Session): Pro
 
 /** An open workshop continues in the new cluster. */
 export async function restartRun(run: Run, spec: ClusterSpec): Promise<void> {
-  const { place } = workshopStore(run).getState()
-  const workshop = place && { ...restartedPlace(place), earlierTabs: run.page.editor.tabVersions() }
+  const { progress } = workshopStore(run).getState()
+  const workshop = progress && {
+    ...restartedProgress(progress),
+    earlierTabs: run.page.editor.tabVersions(),
+  }
   await switchRun(run, { spec: { ...spec, calls: true }, workshop, id: await claimNewRunId() })
 }
 

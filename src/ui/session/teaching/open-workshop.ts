@@ -2,24 +2,27 @@ import type { Workshop } from '../../../workshops/format/workshop'
 import type { Page } from '../owners/page'
 import type { Run } from '../owners/run'
 import { runStore } from '../owners/stores'
-import type { WorkshopPlace } from '../runs/workshop-place'
+import type { WorkshopProgress } from '../runs/workshop-progress'
 
 interface WorkshopState {
   /** Undefined unless the run belongs to a workshop. */
-  readonly place?: WorkshopPlace | undefined
+  readonly progress?: WorkshopProgress | undefined
   /** Undefined until its files have been read. */
   readonly workshop?: Workshop
 }
 
 export const workshopStore = runStore<WorkshopState>((_set, _get, run) => ({
-  place: run.start.workshop,
+  progress: run.start.workshop,
 }))
 
-export const workshopPlaceOf = (page: Page): WorkshopPlace | undefined =>
-  workshopStore(page.run).getState().place
+export const workshopProgressOf = (page: Page): WorkshopProgress | undefined =>
+  workshopStore(page.run).getState().progress
 
-export const useHasWorkshop = (): boolean => workshopStore.use(({ place }) => place !== undefined)
+export const useHasWorkshop = (): boolean =>
+  workshopStore.use(({ progress }) => progress !== undefined)
 
-export function updatePlace(run: Run, changes: Partial<WorkshopPlace>): void {
-  workshopStore(run).setState(({ place }) => ({ place: place && { ...place, ...changes } }))
+export function updateWorkshopProgress(run: Run, changes: Partial<WorkshopProgress>): void {
+  workshopStore(run).setState(({ progress }) => ({
+    progress: progress && { ...progress, ...changes },
+  }))
 }

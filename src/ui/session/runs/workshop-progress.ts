@@ -1,5 +1,5 @@
 /** Where the user is in a workshop. It is stored with the run, and the workshop's files beside the runs. */
-export interface WorkshopPlace {
+export interface WorkshopProgress {
   /** A hash of the workshop's files. */
   readonly id: string
   readonly title: string
@@ -19,10 +19,10 @@ export interface WorkshopPlace {
   readonly passed?: readonly number[]
 }
 
-/** The place in a new cluster. A scenario's steps build on each other, so it begins again. */
-export const restartedPlace = (place: WorkshopPlace): WorkshopPlace => ({
-  ...place,
-  ...(place.scenario !== undefined && { page: 0, scrollTop: 0 }),
+/** The progress in a new cluster. A scenario's steps build on each other, so it begins again. */
+export const restartedProgress = (progress: WorkshopProgress): WorkshopProgress => ({
+  ...progress,
+  ...(progress.scenario !== undefined && { page: 0, scrollTop: 0 }),
   preparedAt: {},
   typedAfter: {},
   passed: [],
