@@ -25,7 +25,35 @@ export function createTaskLoop(action: () => void): TaskLoop {
       },
     }
   }
-  const channel = new MessageChannel()
-  channel.port1.onmessage = action
-  return { next: () => channel.port2.postMessage(0), close: () => channel.port1.close() }
+  return createBrowserLoop(action)
+}
+
+/**
+ * Runs `action` at a message or a timeout, whichever is first. Nested timeouts take 4 ms, but WebKit
+ * passes a worker's messages through the main thread, where each would wait for a busy page.
+ */
+function createBrowserLoop(action: () => void): TaskLoop {
+  const { port1, port2 } = new MessageChannel()
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let isMessagePending = false
+  const runTask = () => {
+    clearTimeout(timer)
+    timer = undefined
+    action()
+  }
+  port1.onmessage = () => {
+    isMessagePending = false
+    if (timer !== undefined) runTask()
+  }
+  return {
+    next() {
+      timer ??= setTimeout(runTask)
+      if (!isMessagePending) port2.postMessage(0)
+      isMessagePending = true
+    },
+    close() {
+      clearTimeout(timer)
+      port1.close()
+    },
+  }
 }
