@@ -6,6 +6,8 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { type Browser, test as base, expect, type Page } from '@playwright/test'
 import { pageFiles } from '../src/hosts/server/page-files'
+import { manualTopics } from '../src/ui/base/manual-topics'
+import { crawl } from './crawl'
 import { choose, minimal, Playground, small, waitForSave, web } from './page'
 
 const command = path.resolve(import.meta.dirname, '../bin/kubarium.mjs')
@@ -59,7 +61,7 @@ function staticHost(): http.Server {
   execFileSync(process.execPath, [command, 'export', path.join(root, 'a/b')])
   const files = pageFiles(root)
   return http.createServer((request, response) => {
-    if (request.url === '/a/b') request.url = '/a/b/'
+    if (request.url === '/a/b' || request.url === '/a/b/docs') request.url += '/'
     files(request, response)
   })
 }
@@ -157,6 +159,36 @@ test('the exported site', async ({ page, browser, servers }) => {
     await page.goto(`${url}/index.html`)
     await teacher.expectReady('web-', 2)
     await expect(page.locator('img[src$="kubarium.svg"]')).not.toHaveJSProperty('naturalWidth', 0)
+  })
+  expect(problems).toEqual([])
+})
+
+test('the exported manual', async ({ page, servers }) => {
+  const root = `http://127.0.0.1:${await servers.listen(staticHost())}/a/b/docs/`
+  const problems = watchProblems(page)
+  await page.goto(root.slice(0, -1))
+
+  await test.step('has no broken link, and embeds nothing from another site', async () => {
+    const paths = ['index.html', ...Object.values(manualTopics).map(([, path]) => path)]
+    const { broken, fileCount } = await page.evaluate(crawl, { root, paths })
+    expect(broken).toEqual([])
+    expect(fileCount).toBeGreaterThan(100)
+  })
+
+  await test.step('has navigation and search', async () => {
+    const [contents, search] = [page.getByRole('navigation'), page.getByRole('searchbox')]
+    await contents.getByText('Teach', { exact: true }).click()
+    await contents.getByRole('link', { name: 'A whole term' }).click()
+    await expect(page).toHaveTitle('A whole term · Kubarium manual')
+    await page.waitForLoadState()
+    await page.route('**/search.json', (route) => route.abort(), { times: 1 })
+    await search.fill('erase')
+    await expect(page.getByRole('status')).toContainText("couldn't be loaded")
+    await search.fill('<qqq>')
+    await expect(page.getByRole('status')).toHaveText('Nothing matches “<qqq>”')
+    await search.fill('erase record')
+    await page.getByRole('link', { name: 'A whole term › Keep and export' }).click()
+    await expect(page.getByRole('heading', { name: 'Keep and export' })).toBeInViewport()
   })
   expect(problems).toEqual([])
 })

@@ -1,5 +1,5 @@
-// Builds the page into dist/ and the command into bin/, if they are missing or their sources have
-// changed.
+// Builds the page into dist/, the manual into dist/docs/ and the command into bin/, if they are
+// missing or their sources have changed.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
@@ -12,6 +12,11 @@ const builds = {
     config: 'vite.config.ts',
     sources: /^(src\/|public\/|(vite\.config\.ts|[\w-]+\.html|package(-lock)?\.json)$)/,
   },
+  manual: {
+    output: 'dist/docs/index.html',
+    config: 'src/tools/manual.config.ts',
+    sources: /\.md$|^(docs\/|src\/tools\/|src\/ui\/(manual|base\/theme)\/|package(-lock)?\.json$)/,
+  },
   command: {
     output: 'bin/kubarium.mjs',
     config: 'src/tools/command.config.ts',
@@ -23,7 +28,9 @@ const builds = {
 
 /** @type {(target: Target) => string[]} */
 export const sourcesOf = (target) =>
-  listFiles().filter((file) => builds[target].sources.test(file) && !unbuiltPath.test(file))
+  listFiles().filter(
+    (file) => builds[target].sources.test(file) && (target === 'manual' || !unbuiltPath.test(file)),
+  )
 
 /** @type {(target: Target) => string} */
 export const hashSources = (target) =>
@@ -43,7 +50,7 @@ async function runNode(what, args) {
 }
 
 /**
- * Builds `target` unless it is up to date. A page that was just built has no recorded stories.
+ * Builds `target` unless it is up to date. A page that was just built has no recorded stories or manual.
  * @param {Target} target
  */
 export async function ensureBuilt(target) {
@@ -60,13 +67,16 @@ export async function ensureBuilt(target) {
 }
 
 /** Adds the stories' first moments to the built page. Until then, a story waits for its engine. */
-export async function ensureStories() {
+async function ensureStories() {
   const player = fs.readFileSync(path.join(root, 'dist/player.html'), 'utf8')
   if (player.includes('id="recorded-stories"')) return
   await runNode("Recording the stories' first pictures", ['src/tools/record-stories.mjs'])
 }
 
+/** Adds what the built page can start without. */
+export const completePage = () => Promise.all([ensureBuilt('manual'), ensureStories()])
+
 /** Builds all that the package and an exported site contain. */
 export async function ensureAllBuilt() {
-  await Promise.all([ensureBuilt('page').then(ensureStories), ensureBuilt('command')])
+  await Promise.all([ensureBuilt('page').then(completePage), ensureBuilt('command')])
 }

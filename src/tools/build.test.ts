@@ -1,7 +1,10 @@
+import fs from 'node:fs'
+import path from 'node:path'
 import { expect, it } from 'vitest'
 import { sourcesOf } from './build.mjs'
 import { loadedBy, readImports } from './imports.mjs'
-import { listFiles } from './project-files.mjs'
+import { readManual } from './manual/pages'
+import { listFiles, root } from './project-files.mjs'
 
 const files = listFiles()
 const imports = readImports(files)
@@ -30,4 +33,15 @@ it.each([
 
 it('rebuilds nothing for a test or a README', () => {
   expect(sourcesOf('page').filter((file) => /\.test\.|README/.test(file))).toEqual([])
+})
+
+it('rebuilds the manual for its code, and for each file that it shows', () => {
+  const used = [...loadedBy(imports, ['src/tools/manual.config.ts', 'src/ui/manual/main.ts'])]
+  readManual((file) => {
+    used.push(file)
+    return fs.readFileSync(path.join(root, file))
+  })
+  expect(used).toContain('docs/reference/limits.md')
+  const sources = new Set(sourcesOf('manual'))
+  expect(used.filter((name) => !sources.has(name) && files.includes(name))).toEqual([])
 })

@@ -307,7 +307,7 @@ const table = {
  * A directory may import only the layers below its own, so features can't import each other.
  */
 const uiLayers = [
-  ['app', 'player'],
+  ['app', 'player', 'manual'],
   [
     'stage',
     'editor',

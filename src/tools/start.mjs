@@ -2,7 +2,7 @@
 // Usage: start.mjs [class | serve | attach | replay | export | lesson | what-if | workshop] [--port N …]
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { ensureAllBuilt, ensureBuilt, ensureStories } from './build.mjs'
+import { completePage, ensureAllBuilt, ensureBuilt } from './build.mjs'
 import { ensureDependencies } from './install.mjs'
 import { root } from './project-files.mjs'
 import { exitWithNpm } from './setup.mjs'
@@ -16,5 +16,5 @@ if (needsPage && args[0] === 'export') await ensureAllBuilt()
 else await Promise.all([needsPage && ensureBuilt('page'), ensureBuilt('command')])
 exitWithNpm()
 await import(pathToFileURL(path.join(root, 'bin/kubarium.mjs')).href)
-// The server is listening by now, and works without the recordings.
-if (needsPage) await ensureStories().catch(({ message }) => console.error(message))
+// The server is listening by now, and works without the recordings and the manual.
+if (needsPage) await completePage().catch(({ message }) => console.error(message))

@@ -1,0 +1,96 @@
+// Converts the Markdown files that the docs' index leads to into the pages of the manual.
+import { posix as path } from 'node:path'
+import Slugger from 'github-slugger'
+import type { Root as HtmlRoot } from 'hast'
+import { toHtml } from 'hast-util-to-html'
+import type { Root } from 'mdast'
+import { fromMarkdown } from 'mdast-util-from-markdown'
+import { gfmFromMarkdown } from 'mdast-util-gfm'
+import { toHast } from 'mdast-util-to-hast'
+import { toString as textOf } from 'mdast-util-to-string'
+import { gfm } from 'micromark-extension-gfm'
+import { visit } from 'unist-util-visit'
+
+/** A heading, and what follows it up to the next one. */
+export interface Section {
+  readonly id: string
+  readonly depth: number
+  readonly title: string
+  text: string
+  /** The pages that it links to. Like every `url` here, theirs is relative to the manual's root. */
+  readonly links: { readonly url: string; readonly title: string }[]
+}
+
+export interface ManualPage {
+  readonly url: string
+  readonly html: string
+  /** The first has the page's title. */
+  readonly sections: readonly Section[]
+}
+
+const indexFile = 'docs/README.md'
+const pictureFile = /\.(png|gif|svg)$/
+const builtInLesson = /^src\/lessons\/courses\/[^/]+\/\d+-(.+)\.md$/
+/** Any other linked file is an example, so the manual shows its source. */
+const proseFile = /^(docs\/.*|[A-Z]+|(?!.*\/example\/).*\/(README|SPEC))\.md$/
+
+function urlOf(file: string): string {
+  if (file === indexFile) return 'index.html'
+  const url = file.replace(/^docs\//, '').toLowerCase()
+  return pictureFile.test(file) ? url : `${url.replace(/\.md$/, '')}.html`
+}
+
+/** Returns the relative URL of the manual's root, as a prefix for links on the page at `url`. */
+export const rootFrom = (url: string): string => '../'.repeat(url.split('/').length - 1)
+
+function parse(file: string, text: string): Root {
+  if (proseFile.test(file)) {
+    return fromMarkdown(text, { extensions: [gfm()], mdastExtensions: [gfmFromMarkdown()] })
+  }
+  const { children } = fromMarkdown(`# ${file}`)
+  return { type: 'root', children: [...children, { type: 'code', value: text }] }
+}
+
+/** Adds the files that the page links to or shows to `files`. */
+function convert(file: string, text: string, files: Set<string>): ManualPage {
+  const [url, tree, slugger] = [urlOf(file), parse(file, text), new Slugger()]
+  const sections: Section[] = []
+  visit(tree, (node) => {
+    const section = sections.at(-1)
+    if (node.type === 'heading') {
+      const title = textOf(node)
+      const id = slugger.slug(title)
+      node.data = { hProperties: { id } }
+      sections.push({ id, depth: node.depth, title, text: '', links: [] })
+    } else if (section && ['paragraph', 'tableCell', 'code'].includes(node.type)) {
+      section.text += `${textOf(node, { includeImageAlt: false })} `
+    } else if ('url' in node && !/^(\w+:|#)/.test(node.url)) {
+      const [name = '', fragment = ''] = node.url.split(/(?=#)/)
+      const target = path.join(path.dirname(file), name)
+      const lesson = builtInLesson.exec(target)?.[1]
+      if (!lesson) files.add(target)
+      section?.links.push({ url: urlOf(target), title: textOf(node) })
+      node.url =
+        rootFrom(url) + (lesson ? `../index.html#lesson=${lesson}` : urlOf(target) + fragment)
+    }
+  })
+  const html = toHast(tree) as HtmlRoot
+  visit(html, 'element', ({ tagName, properties }) => {
+    // These scroll sideways, which needs the focus.
+    if (tagName === 'pre' || tagName === 'table') properties.tabIndex = 0
+    if (tagName === 'code') properties.translate = 'no'
+  })
+  return { url, html: toHtml(html), sections }
+}
+
+/** Returns the pages, the index first, and the pictures by URL. `read` takes a path in the repository. */
+export function readManual(read: (file: string) => Buffer) {
+  const files = new Set([indexFile])
+  const pages: ManualPage[] = []
+  const pictures = new Map<string, Buffer>()
+  for (const file of files) {
+    if (pictureFile.test(file)) pictures.set(urlOf(file), read(file))
+    else pages.push(convert(file, String(read(file)), files))
+  }
+  return { pages, pictures }
+}
