@@ -24,6 +24,24 @@ async function openBring(teacher: Page): Promise<void> {
   await press(teacher, 'Bring everyone here…')
 }
 
+/** Runs in the page. A real handle replaces the system's dialog, and a reload ends its permission. */
+function imitateFilePicker(): void {
+  let permission = 'prompt'
+  const requestPermission = async () => (permission = 'granted')
+  const queryPermission = async () => permission
+  const recordFile = async () =>
+    (await navigator.storage.getDirectory()).getFileHandle('grades.json', { create: true })
+  Object.assign(FileSystemHandle.prototype, { queryPermission, requestPermission })
+  Object.assign(window, {
+    recordFile,
+    showSaveFilePicker: () => requestPermission().then(recordFile),
+  })
+}
+declare function recordFile(): Promise<FileSystemFileHandle>
+
+const readRecordFile = (page: Page) =>
+  page.evaluate(async () => (await (await recordFile()).getFile()).text())
+
 let server: ClassServer
 test.afterEach(() => server.stop())
 
@@ -34,6 +52,8 @@ test('CL23 CL24 an exam keeps its rules and grades', async ({ page: teacher, bro
   const ada = await browser.newPage()
   const review = ada.getByRole('region', { name: 'Exam review' })
   const dialog = teacher.getByTestId('class')
+  const backup = teacher.getByTestId('record-backup')
+  await teacher.addInitScript(imitateFilePicker)
   await new Playground(teacher).goto(server.link('Teacher', '127.0.0.1'), minimal)
   await ada.goto(server.link('Students', '127.0.0.1'))
   await ada.getByRole('textbox', { name: 'Your name' }).fill('Ada')
@@ -45,6 +65,11 @@ test('CL23 CL24 an exam keeps its rules and grades', async ({ page: teacher, bro
     await press(ada, 'Start exam', 'Finish…', 'Finish exam')
     await press(teacher, 'See the room', 'Show record')
     await expect(dialog).toContainText('Attempt 1: 0 points')
+    await expect(backup).toContainText(/Not saved to a file yet.*may erase the record/)
+    await press(teacher, 'Save record')
+    await expect(backup).toContainText('Last saved to a file')
+    await press(teacher, 'Keep a file current…')
+    await expect(backup).toContainText('Changes are saved to grades.json')
     await teacher.keyboard.press('Escape')
     await follow(teacher, exam)
     await expect(button(teacher, 'Start exam')).toBeVisible()
@@ -104,6 +129,29 @@ test('CL23 CL24 an exam keeps its rules and grades', async ({ page: teacher, bro
     await press(teacher, 'Keep rules')
     await expect(button(teacher, /^Change rules of/)).toBeFocused()
     await expect(dialog).toContainText('20% Verified')
+  })
+
+  await test.step("the record's file stays current, unless something else changes it", async () => {
+    const savedRules = async () => JSON.parse(await readRecordFile(teacher)).rules[0].rules
+    await expect(backup).toContainText(/has changed since.*needs your permission/)
+    await backup.getByRole('button', { name: 'Resume saving' }).click()
+    await expect(backup).not.toContainText('has changed since')
+    expect(await savedRules()).toMatchObject({ allowsOneAttempt: false, hidesSolutions: false })
+    const toggleRule = async () => {
+      await press(teacher, /^Change rules of/)
+      await teacher.getByText('Allow only one attempt').click()
+      await press(teacher, 'Change rules')
+    }
+    await toggleRule()
+    await expect(dialog).toContainText('One attempt')
+    await expect(backup).not.toContainText('has changed since')
+    expect(await savedRules()).toMatchObject({ allowsOneAttempt: true })
+    await teacher.evaluate(async () =>
+      new Blob(['other']).stream().pipeTo(await (await recordFile()).createWritable()),
+    )
+    await toggleRule()
+    await expect(backup).toContainText('Something else changed')
+    expect(await readRecordFile(teacher)).toBe('other')
   })
   await ada.close()
 })

@@ -11,6 +11,8 @@ import { startBreaking } from './breaking'
 import { ClassDialog } from './class-dialog'
 import { ConnectionOffer } from './connection-offer'
 import { servePrivateScreen } from './projector'
+import { BackupOffer } from './record/backup-offer'
+import { useTeacher } from './teacher'
 import TeacherButton from './teacher-button'
 import { teachingStore } from './teaching'
 import { VoteBars } from './vote-bars'
@@ -29,12 +31,14 @@ export default function TeacherLayer() {
   const page = usePage()
   const isOpen = dialogStore.use(({ dialog }) => dialog === 'class')
   const isExam = lessonTabStore.use(({ examView }) => examView === 'screen')
+  const classId = useTeacher(({ info }) => info?.classId)
   const isSmall = small.use()
   useEffect(() => startTeaching(page), [])
   return (
     <>
       <aside className="class-bars" aria-label="Class">
         <ConnectionOffer />
+        {classId && <BackupOffer classId={classId} />}
         {(isExam || isSmall) && (
           <p className="class-note bg-surface">
             Live class <TeacherButton />

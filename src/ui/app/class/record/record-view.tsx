@@ -6,11 +6,13 @@ import { Button } from '../../../base/controls/button'
 import { downloadText } from '../../../base/sharing/download'
 import { formatCount } from '../../../base/words'
 import { FileButton } from '../../../lessons/homework/file-button'
+import { BackupNote } from './backup-note'
 import { ConfirmRules } from './confirm-rules'
-import { parseRecord, type RecordFile, type RulesEntry, serializeRecord } from './entries'
+import { parseRecord, type RecordFile, type RulesEntry } from './entries'
 import { isPending, isRejected } from './grade'
 import { GradeTable } from './grade-table'
 import { gradesCsv } from './grades'
+import { backupOf } from './record-backup'
 import { mergeFile } from './rule-changes'
 import { RuleSwitches } from './rule-switches'
 import { openRecord, verifyAgain } from './verifying'
@@ -47,8 +49,6 @@ export function RecordView(props: { readonly classId: string; readonly showsName
       otherClass: file,
     })
   }
-  const save = async () =>
-    downloadText('kubarium-record.json', serializeRecord(await record.toFile()))
   if (!entries) return <p role="status">{error ?? 'Opening the record…'}</p>
   if (proposal) {
     const { id, rules, isFromFile } = proposal
@@ -90,7 +90,7 @@ export function RecordView(props: { readonly classId: string; readonly showsName
         <Button onClick={() => downloadText('kubarium-record.csv', gradesCsv(record), 'text/csv')}>
           Export CSV
         </Button>
-        <Button onClick={() => save().catch(fail)}>Save record</Button>
+        <Button onClick={() => backupOf(record).download().catch(fail)}>Save record</Button>
         <FileButton
           accept=".json"
           testId="record-file"
@@ -108,6 +108,7 @@ export function RecordView(props: { readonly classId: string; readonly showsName
           </label>
         )}
       </div>
+      <BackupNote record={record} onError={fail} />
       <p role="alert" className="text-red empty:hidden">
         {error}
       </p>
