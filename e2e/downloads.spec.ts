@@ -103,6 +103,23 @@ test('downloads need consent, and no link, run file or lesson contacts another o
     await expect.poll(() => sharedRun(page)).toMatch(/"objects":.*"tea".*"from-github"/s)
   }
   await playground.open('/', small)
+
+  await test.step('the editor, Help and its search contact no other site, and set no cookie', async () => {
+    // YAML's language server would download the schema that such a comment names.
+    const schema = '# yaml-language-server: $schema=https://example.org/schema.json'
+    const account = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: a}'
+    await playground.apply(`${schema}\n${account}\nimagePullSecrets: [{name: b}]\n`)
+    const note = page.getByRole('link', { name: "What isn't simulated" })
+    await expect(note).toHaveAttribute('href', 'docs/reference/unsimulated-settings.html')
+    const opening = page.context().waitForEvent('page')
+    await choose(page, 'page-menu-toggle', 'help')
+    const manual = await opening
+    await manual.waitForURL('**/docs/index.html')
+    await manual.getByRole('searchbox').fill('cookies')
+    await expect(manual.getByRole('main')).toContainText('The best matches')
+    await manual.close()
+    expect([foreign, proxied, await page.context().cookies()]).toEqual([[], [], []])
+  })
   await page.keyboard.press('Backquote')
 
   await test.step('a refusal fetches nothing', async () => {

@@ -3,6 +3,7 @@ import {
   Boxes,
   CaseLower,
   CircleDot,
+  CircleHelp,
   Command,
   Download,
   Eye,
@@ -41,6 +42,7 @@ import { openPreset } from '../setup/setup-state'
 import { pictureActions } from '../stage/picture/picture-actions'
 import { transferEntries } from '../transfer/transfer-actions'
 import { welcomeAction } from '../welcome/welcome-state'
+import { helpAction } from './help-action'
 
 type Entry = MenuEntry & NeedsCapability
 
@@ -167,5 +169,6 @@ function pageEntries(page: Page, theme: Theme): readonly Entry[] {
       run: () => themeChoiceStore(page).getState().choose(other),
     },
     { id: 'settings', label: 'Settings…', icon: Settings, run: () => openDialog(page, 'settings') },
+    { ...helpAction, icon: CircleHelp },
   ]
 }

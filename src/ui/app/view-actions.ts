@@ -14,6 +14,7 @@ import { presenterStore } from '../session/view/presenter-mode'
 import { type ThemeChoice, themeChoiceStore } from '../session/view/theme-choice'
 import { openDialog } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
+import { helpAction } from './help-action'
 import { isPanelShown, toggleManifest, toggleTerminal } from './panels'
 
 const ARRANGEMENT_LABELS: { readonly [arrangement in Arrangement]: string } = {
@@ -135,6 +136,7 @@ function themeAndDialogActions(page: Page): readonly ViewAction[] {
     ...themes,
     singleKeysAction(page),
     { id: 'settings', label: 'Settings…', run: () => openDialog(page, 'settings') },
+    helpAction,
     {
       id: 'keys',
       label: 'Keyboard shortcuts and symbols',

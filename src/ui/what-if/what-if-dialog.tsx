@@ -13,6 +13,7 @@ import {
 } from '../../what-if/text/report-text'
 import { Button } from '../base/controls/button'
 import { DialogFrame } from '../base/controls/dialog-frame'
+import { ManualLink } from '../base/controls/manual-link'
 import { downloadText } from '../base/sharing/download'
 import { useRun } from '../session/owners/contexts'
 import { openDialog } from '../session/view/ui-state'
@@ -73,7 +74,8 @@ function ReportBody({ report }: { readonly report: Report }) {
       </div>
       <p>
         <span className="font-medium text-amber">{gapsIn(report).join(' ')}</span>{' '}
-        <span className="text-muted">{report.phase !== 'experiments' && scopeText(report)}</span>
+        <span className="text-muted">{report.phase !== 'experiments' && scopeText(report)}</span>{' '}
+        <ManualLink topic="whatIf" />
       </p>
       <div className="mt-3 flex flex-wrap gap-x-6 gap-y-3">
         <div className="min-w-0 flex-[99_1_38em]">

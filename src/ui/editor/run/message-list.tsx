@@ -2,6 +2,7 @@ import { ChevronDown, CircleCheck, CircleX, FileDiff, Info, Minus } from 'lucide
 import { useEffect, useEffectEvent, useState } from 'react'
 import { Button } from '../../base/controls/button'
 import { CloseButton } from '../../base/controls/close-button'
+import { ManualLink } from '../../base/controls/manual-link'
 import { ForbiddenHelp } from '../../commands/access/forbidden-help'
 import { CorrectionButton } from '../../commands/correction-button'
 import { usePage, useSession } from '../../session/owners/contexts'
@@ -145,6 +146,11 @@ function MessageItem({ message, onGoTo, onCreateNamespace }: ItemProps) {
               {range.file && `${range.file.split('/').at(-1)}, `}line {range.startLine}
             </button>
           </>
+        )}
+        {message.outcome === 'not simulated' && (
+          <p>
+            <ManualLink topic="settings" />
+          </p>
         )}
         {message.typo && <SpellingButton message={message} />}
         <ForbiddenHelp message={text} />

@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
 import type { Call } from '../../../lab/calls/call'
+import { ManualLink } from '../../base/controls/manual-link'
 import { CorrectionButton, useCorrection } from '../../commands/correction-button'
 import { type GraphEdge, type GraphNode, problemText } from '../../kinds/graph/graph'
 import { callEdgeId } from '../../kinds/graph/relation-subject'
@@ -72,7 +73,7 @@ export default function CallPanel({ subject }: { readonly subject: Subject }) {
       )}
       <StatusSummary tone="tone-grey" word={wordOf(edge, isSimulated)} isObserved>
         {call ? BASES[call.source.type] : `${from.name} sent these requests in the last minute.`}{' '}
-        {call && isSimulated && effectOf(call, from.name)}
+        {call && isSimulated && effectOf(call, from.name)} {call && <ManualLink topic="calls" />}
       </StatusSummary>
       {plan && (
         <StatusSummary tone="tone-blue" word="Not applied" isObserved>

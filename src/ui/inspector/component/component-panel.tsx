@@ -1,4 +1,5 @@
 import type { MachineState } from '../../../lab/state'
+import { ManualLink } from '../../base/controls/manual-link'
 import {
   type ComponentId,
   componentProcess,
@@ -76,7 +77,9 @@ function Overview({ subject, machine, component }: OverviewProps) {
       <Actions subject={subject} />
       {notice && (
         <Section title="Not simulated">
-          <p className="break-words text-sm">{notice}</p>
+          <p className="break-words text-sm">
+            {notice} <ManualLink topic="settings" />
+          </p>
         </Section>
       )}
       <Needs capability="xray">

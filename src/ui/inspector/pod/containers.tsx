@@ -3,6 +3,7 @@ import type { Container, Pod } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
 import type { PodInspection } from '../../../lab/inspections/inspection'
 import { IconButton } from '../../base/controls/icon-button'
+import { ManualLink } from '../../base/controls/manual-link'
 import { shellStore } from '../../commands/shell/shell-state'
 import { openDescribeImageDialog } from '../../commands/workloads/describe-image'
 import { amountsText, type ContainerView, containerViews } from '../../kinds/pod/container-view'
@@ -135,7 +136,8 @@ function ProgramSource({ source, pod, container }: SourceProps) {
           onClick={() => void openDescribeImageDialog(session, pod, container)}
         >
           {isGuess ? 'Describe this image…' : 'Change description…'}
-        </button>
+        </button>{' '}
+        {isGuess && <ManualLink topic="standIns" />}
       </span>
     </p>
   )

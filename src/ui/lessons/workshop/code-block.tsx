@@ -5,6 +5,7 @@ import { type ReactNode, useState } from 'react'
 import { type Block, type Command, commandsOf } from '../../../workshops/format/workshop'
 import { Button } from '../../base/controls/button'
 import { IconButton } from '../../base/controls/icon-button'
+import { ManualLink } from '../../base/controls/manual-link'
 import { copyText } from '../../base/sharing/clipboard'
 import { workshopStore } from '../../session/teaching/open-workshop'
 import { notify } from '../../session/view/ui-state'
@@ -173,7 +174,11 @@ function CommandNotes({ command }: { readonly command: Command }) {
   const isElsewhere = typingStore.use((state) => choose && state.isElsewhere)
   return (
     <>
-      {gap && <Warning>{gap}</Warning>}
+      {gap && (
+        <Warning>
+          {gap} <ManualLink topic="limits" />
+        </Warning>
+      )}
       {choose && (
         <span className="workshop-note flex-wrap items-center" role="alert" ref={reveal}>
           <span className="w-full">
@@ -200,7 +205,8 @@ function StandIns({ images }: { readonly images: readonly string[] }) {
   if (images.length === 0) return null
   return (
     <Warning>
-      A stand-in runs in place of {images.join(', ')}. It won't behave like the real program.
+      A stand-in runs in place of {images.join(', ')}. It won't behave like the real program.{' '}
+      <ManualLink topic="standIns" />
     </Warning>
   )
 }

@@ -5,6 +5,7 @@ import { shellWord } from '../../../workshops/play/install'
 import { excerptOf } from '../../../workshops/play/lines'
 import { type CheckResult, verify } from '../../../workshops/play/scripts'
 import { Button } from '../../base/controls/button'
+import { ManualLink } from '../../base/controls/manual-link'
 import { saveTabs } from '../../commands/shell/tab-files'
 import { consentStateOf } from '../../session/downloads/consent-state'
 import type { Session } from '../../session/owners/session'
@@ -115,7 +116,8 @@ function Verdict({ verdict, detail }: CheckResult) {
     <p className="workshop-note" data-testid="workshop-verdict" data-verdict={verdict}>
       <Icon size={14} aria-hidden className={`h-[1lh] shrink-0 ${tone}`} />
       <span className="min-w-0 whitespace-pre-line">
-        <b className={`font-semibold ${tone}`}>{text}</b> {verdict !== 'passed' && detail}
+        <b className={`font-semibold ${tone}`}>{text}</b> {verdict !== 'passed' && detail}{' '}
+        {verdict === 'not-simulated' && <ManualLink topic="limits" />}
       </span>
     </p>
   )
@@ -158,7 +160,7 @@ function SetupNotes({ page }: { readonly page: number }) {
         </summary>
         <p className="whitespace-pre-line">
           {outcome.gap ?? excerptOf(outcome.output)}
-          {'\n'}The cluster may differ from the text.
+          {'\n'}The cluster may differ from the text. {outcome.gap && <ManualLink topic="limits" />}
         </p>
       </details>
     )

@@ -1,4 +1,5 @@
 import type { CopyReport } from '../../../transfer/copy/plan'
+import { ManualLink } from '../../base/controls/manual-link'
 import { NoteList } from '../note-list'
 
 /** What a copy has, guesses and leaves out. */
@@ -18,6 +19,7 @@ export function ReportSections({ report }: { readonly report: CopyReport }) {
       </section>
       <NoteList title="Guessed" notes={report.guessed} testId="copy-guessed" />
       <NoteList title="Left out" notes={report.leftOut} testId="copy-left-out" />
+      <ManualLink topic="copies" />
     </>
   )
 }
