@@ -9,7 +9,7 @@ import { ClassServer } from './class-server'
 import { Playground } from './page'
 import { recordGif } from './record-gif'
 
-const directory = path.join(import.meta.dirname, 'pictures')
+const directory = path.join(import.meta.dirname, '../docs/pictures')
 const cinemaPath = '../src/ui/editor/examples/topics/apps/01-cinema.yaml'
 const cinema = parseExample(fs.readFileSync(path.join(import.meta.dirname, cinemaPath), 'utf8'))
 const viewport = { width: 1280, height: 720 }
