@@ -1,12 +1,14 @@
 // `npm run pictures`: records the pictures for the README and the docs from the built playground.
 import fs from 'node:fs'
 import path from 'node:path'
-import { type Browser, expect, type Page, test } from '@playwright/test'
+import { type Browser, expect, type Locator, type Page, test } from '@playwright/test'
 import { WebSocket } from 'ws'
 import { StudentClient } from '../src/class/student-client'
 import { parseExample } from '../src/ui/editor/examples/example'
+import { encodeLessonHash } from '../src/ui/lessons/homework/lesson-link'
 import { ClassServer } from './class-server'
-import { Playground } from './page'
+import { dropFiles, homeworkLink, readSample, solveLesson } from './homework'
+import { minimal, Playground } from './page'
 import { recordGif } from './record-gif'
 
 const directory = path.join(import.meta.dirname, '../docs/pictures')
@@ -65,6 +67,25 @@ async function saveScreenshot(page: Page, name: string): Promise<void> {
   await page.waitForTimeout(DOTS_MS)
   await page.screenshot({ path: path.join(directory, `${name}.png`), animations: 'disabled' })
   await page.close()
+}
+
+async function saveCropped(element: Locator, name: string): Promise<void> {
+  await element.page().mouse.move(0, 0)
+  await element.screenshot({ path: path.join(directory, `${name}.png`), animations: 'disabled' })
+}
+
+async function press(page: Page, ...names: readonly string[]): Promise<void> {
+  for (const name of names) await page.getByRole('button', { name, exact: true }).click()
+}
+
+/** Starts the open exam, types a command line, and waits until the terminal has `printed`. */
+async function startExam(page: Page, line: string, printed: string): Promise<void> {
+  const screen = page.getByTestId('terminal-screen')
+  await press(page, 'Start exam')
+  await expect(screen).toContainText('root@controlplane:')
+  await screen.click()
+  await page.keyboard.type(`${line}\n`)
+  await expect(screen).toContainText(printed)
 }
 
 test('Follow, in light', async ({ browser }) => {
@@ -193,4 +214,95 @@ test('a live class votes, in light', async ({ browser }) => {
   await saveScreenshot(page, 'class-light')
   for (const student of students) student.close()
   server.stop()
+})
+
+test('checked homework, in light', async ({ browser, page }) => {
+  const solve = async (name: string) => {
+    const student = await browser.newPage()
+    await new Playground(student).goto(`/${homeworkLink}`, { isFirstVisit: true })
+    return solveLesson(student, name).finally(() => student.close())
+  }
+  const { result } = await solve('Student A')
+  const { unfinished } = await solve('Student B')
+  await new Playground(page).open('/', minimal)
+  await dropFiles(page, { 'homework.md': readSample('lesson-1.md') })
+  await page.getByTestId('lesson-menu').waitFor()
+  await dropFiles(page, { 'a.json': result, 'b.json': unfinished, 'c.json': result.slice(0, 500) })
+  await expect(page.getByTestId('results-summary')).toHaveText('2 of 3 results verified')
+  await saveCropped(page.getByRole('dialog'), 'homework-light')
+})
+
+test("an exam's task, in light", async ({ page }) => {
+  await new Playground(page).goto('/#lesson=exam-ckad', { isFirstVisit: true })
+  await startExam(page, 'kubectl get deployments -A', 'coredns')
+  await saveScreenshot(page, 'exam-light')
+})
+
+// Student A is the example in docs/teach/term.md.
+test("a class's record, in light", async ({ browser, page: teacher }) => {
+  const server = new ClassServer(test.info().outputPath())
+  await server.start()
+  const text = fs.readFileSync(
+    new URL('../src/lessons/exam/testdata/sample.md', import.meta.url),
+    'utf8',
+  )
+  const exam = await encodeLessonHash({ lesson: { text }, hidesSolutions: false })
+  const scale = 'kubectl scale deploy web --replicas=2'
+  const configure = 'kubectl create cm settings --from-literal mode=live'
+  const label = 'kubectl label node node01 disk=ssd'
+  const join = async (name: string) => {
+    const page = await browser.newPage()
+    await page.goto(server.link('Students', '127.0.0.1'))
+    await page.getByRole('textbox', { name: 'Your name' }).fill(name)
+    await press(page, 'Join')
+    await page.getByRole('button', { name, exact: true }).waitFor()
+    return page
+  }
+  const attempt = async (page: Page, line: string, printed: string) => {
+    await startExam(page, line, printed)
+    await press(page, 'Finish…', 'Finish exam')
+    await expect(page.getByRole('region', { name: 'Exam review' })).toContainText('of 10 points')
+  }
+  const toggleSolutionsAndBring = async () => {
+    await teacher.getByTestId('class-button').click()
+    await press(teacher, 'Bring everyone here…')
+    await teacher.getByText('Leave out solutions and explanations').click()
+    await press(teacher, 'Bring everyone', 'Change and bring')
+  }
+  await new Playground(teacher).goto(server.link('Teacher', '127.0.0.1'), minimal)
+  const first = await join('Student A')
+  await press(teacher, 'See the room', 'Show record')
+  await first.evaluate((hash) => location.assign(hash), exam)
+  await attempt(first, `${scale}; ${configure}; ${label}`, 'labeled')
+  await expect(teacher.getByTestId('record')).toContainText('Attempt 1: 10')
+  await teacher.keyboard.press('Escape')
+  await teacher.evaluate((hash) => location.assign(hash), exam)
+  await teacher.getByRole('button', { name: 'Start exam' }).waitFor()
+  await toggleSolutionsAndBring()
+  await attempt(first, scale, 'scaled')
+  await press(first, 'Try again…', 'Try again')
+  await attempt(first, `${scale}; ${label}`, 'labeled')
+  const second = await join('Student B')
+  await attempt(second, `${configure}; ${scale}`, 'scaled')
+  await toggleSolutionsAndBring()
+  await first.getByText('A Deployment follows its').waitFor({ state: 'attached' })
+  await press(first, 'Try again…', 'Try again')
+  await attempt(first, `${scale}; ${configure}`, 'created')
+  await teacher.getByTestId('class-button').click()
+  await teacher.getByText('Show names').click()
+  await press(teacher, 'Show record')
+  const table = teacher.getByTestId('record').getByRole('table')
+  await expect(table).toContainText(/60% Verified.*1: 100%.*4: 80%.*80% Verified/)
+  await saveCropped(table, 'record-light')
+  for (const student of [first, second]) await student.close()
+  server.stop()
+})
+
+test('the example workshop, in light', async ({ page }) => {
+  await new Playground(page).goto('/#workshop=example', { isFirstVisit: true })
+  await page.getByTestId('workshop-next').click()
+  const apply = page.getByTestId('workshop-command').filter({ hasText: 'kubectl apply' })
+  await apply.getByRole('button', { name: /^Run/ }).click()
+  await new Playground(page).untilReady('web-', 2)
+  await saveScreenshot(page, 'workshop-light')
 })
