@@ -53,6 +53,20 @@ it.each(ofKind('lesson'))('$id has a picture for each step', ({ id }) => {
   expect(steps.filter(({ show }) => !show).map(({ title }) => title)).toEqual([])
 })
 
+it.each([
+  ['cluster', 'orchestrator'],
+  ['desired-state', 'declarative'],
+  ['services', 'endpoints controller'],
+  ['etcd', 'cluster store'],
+  ['leaders', 'active-passive'],
+  ['clouds', 'service controller'],
+])('%s, in the first course, defines the textbook term "%s"', (id, term) => {
+  expect(loadedLessons.find((lesson) => lesson.id === id)).toMatchObject({
+    courseId: courses[0]!.id,
+    text: expect.stringContaining(`**${term}**`),
+  })
+})
+
 const laterLessons = ofKind('lesson').filter(({ courseId }) => courseId !== courses[0]!.id)
 
 it.each(laterLessons)('$id ends with a step without a Run button', ({ id }) => {
