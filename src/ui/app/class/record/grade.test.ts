@@ -54,3 +54,21 @@ it('CL19 lists each attempt once, and counts the first if only one is allowed', 
     ),
   ).toEqual([9, 4])
 })
+
+it.each([
+  [{}, 6],
+  [{ allowsOneAttempt: true }, 4],
+  [{ countsAfterReview: true }, 8],
+  [{ countsPractice: true }, 10],
+])('CL24 grades the example of docs/teach/term.md with %j', (changes, points) => {
+  const inClass = (number: number, earned: number, isAfterReview = false): ResultEntry => ({
+    ...attempt(number, earned),
+    sitting: {
+      isTimed: true,
+      attempt: { number, wereSolutionsShown: true, round: 1, isAfterReview },
+    },
+  })
+  const all = [attempt(1, 10), inClass(2, 4), inClass(3, 6), inClass(4, 8, true)]
+  const rules = { ...openRules, round: 1, countsAfterReview: false, ...changes }
+  expect(gradeOf(all, rules).score?.points).toBe(points)
+})
