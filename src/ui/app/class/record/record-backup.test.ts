@@ -1,0 +1,40 @@
+import 'fake-indexeddb/auto'
+import { createStore, set } from 'idb-keyval'
+import { expect, it, vi } from 'vitest'
+import { ClassRecord } from './class-record'
+import { RecordBackup, type RecordFileHandle, revisionOf } from './record-backup'
+
+vi.stubGlobal('navigator', {})
+
+const student = { kind: 'student', id: 'a', name: 'A', alias: 'Student 1', days: [] } as const
+
+async function recordOf(classId: string): Promise<ClassRecord> {
+  const record = new ClassRecord(classId)
+  await record.loaded
+  await record.write([student])
+  return record
+}
+
+it('reads what 0f4721bb stored, and detects a later change', async () => {
+  const saved = { atMs: 1798922400000, revision: 312980005 }
+  await set('stored', { saved }, createStore('kubarium-backups', 'backups'))
+  const record = await recordOf('stored')
+  const backup = new RecordBackup(record)
+  await backup.sync()
+  expect(backup.store.getState().saved).toEqual({ ...saved, revision: revisionOf(record) })
+  await record.write([{ ...student, days: ['2027-01-02'] }])
+  expect(revisionOf(record)).not.toBe(saved.revision)
+})
+
+it('reports a failed write, and claims no save', async () => {
+  const backup = new RecordBackup(await recordOf('full'))
+  await backup.sync()
+  const createWritable = vi.fn().mockRejectedValue(new Error('The disk is full'))
+  const handle: RecordFileHandle = Object.create({
+    queryPermission: async () => 'granted',
+    createWritable,
+  })
+  await backup.choose(handle)
+  expect(createWritable).toHaveBeenCalled()
+  expect(backup.store.getState()).toEqual({ handle, problem: 'failed' })
+})
