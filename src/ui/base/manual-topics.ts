@@ -6,5 +6,5 @@ export const manualTopics = {
   calls: ['About calls', 'reference/calls.html'],
   copies: ['What a copy contains', 'reference/copies.html#what-a-copy-contains'],
   whatIf: ['What is measured', 'use/what-if.html#what-is-measured'],
-  record: ['Keeping the record', 'teach/term.html#keep-and-export-the-record'],
+  record: ['Saving the grades', 'teach/term.html#save-the-grades'],
 } as const

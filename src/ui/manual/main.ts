@@ -67,6 +67,9 @@ async function search(): Promise<void> {
   scrollTo(0, 0)
 }
 
+const current = document.querySelector<HTMLElement>('nav [aria-current]')
+current?.closest('nav')?.scrollTo(0, current.offsetTop - innerHeight / 2)
+
 input.addEventListener('input', search)
 input.form?.addEventListener('submit', (event) => {
   event.preventDefault()
