@@ -34,13 +34,19 @@ function imitateFilePicker(): void {
   Object.assign(FileSystemHandle.prototype, { queryPermission, requestPermission })
   Object.assign(window, {
     recordFile,
-    showSaveFilePicker: () => requestPermission().then(recordFile),
+    showOpenFilePicker: async () => [await recordFile()],
   })
 }
 declare function recordFile(): Promise<FileSystemFileHandle>
 
 const readRecordFile = (page: Page) =>
   page.evaluate(async () => (await (await recordFile()).getFile()).text())
+
+const writeRecordFile = (page: Page, content: string) =>
+  page.evaluate(
+    async (text) => new Blob([text]).stream().pipeTo(await (await recordFile()).createWritable()),
+    content,
+  )
 
 let server: ClassServer
 test.afterEach(() => server.stop())
@@ -66,9 +72,19 @@ test('CL23 CL24 an exam keeps its rules and grades', async ({ page: teacher, bro
     await press(teacher, 'See the room', 'Show record')
     await expect(dialog).toContainText('Attempt 1: 0 points')
     await expect(backup).toContainText(/Not saved to a file yet.*may erase the record/)
+    const downloading = teacher.waitForEvent('download')
     await press(teacher, 'Save record')
+    const saved = JSON.parse(fs.readFileSync(await (await downloading).path(), 'utf8'))
+    saved.students.push({
+      kind: 'student',
+      id: 'lost',
+      name: 'Only in the file',
+      alias: 'Student 9',
+      days: [],
+    })
+    await writeRecordFile(teacher, JSON.stringify(saved))
     await expect(backup).toContainText('Last saved to a file')
-    await press(teacher, 'Keep a file current…')
+    await press(teacher, 'Keep a saved file current…')
     await expect(backup).toContainText('Changes are saved to grades.json')
     await teacher.keyboard.press('Escape')
     await follow(teacher, exam)
@@ -146,11 +162,13 @@ test('CL23 CL24 an exam keeps its rules and grades', async ({ page: teacher, bro
     await expect(dialog).toContainText('One attempt')
     await expect(backup).not.toContainText('has changed since')
     expect(await savedRules()).toMatchObject({ allowsOneAttempt: true })
-    await teacher.evaluate(async () =>
-      new Blob(['other']).stream().pipeTo(await (await recordFile()).createWritable()),
-    )
+    expect(await readRecordFile(teacher)).toContain('Only in the file')
+    await writeRecordFile(teacher, 'other')
     await toggleRule()
     await expect(backup).toContainText('Something else changed')
+    await backup.getByRole('button', { name: 'Stop saving' }).click()
+    await press(teacher, 'Keep a saved file current…')
+    await expect(dialog).toContainText("isn't a whole record")
     expect(await readRecordFile(teacher)).toBe('other')
   })
   await ada.close()

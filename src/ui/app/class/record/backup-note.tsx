@@ -6,29 +6,37 @@ import { ManualLink } from '../../../base/controls/manual-link'
 import type { ClassRecord } from './class-record'
 import { BACKUP_PROBLEMS, backupOf, type RecordFileHandle, revisionOf } from './record-backup'
 
-/** Only Chromium has it, and not over plain HTTP. */
-declare function showSaveFilePicker(options: { suggestedName: string }): Promise<RecordFileHandle>
+/**
+ * Only Chromium has it, and not over plain HTTP. `showSaveFilePicker` would empty the chosen file, which
+ * may be the only copy of an erased record.
+ */
+declare function showOpenFilePicker(): Promise<[RecordFileHandle]>
 
 interface Props {
   readonly record: ClassRecord
+  /** Resolves to whether the file's content is now in the record. */
+  addFile(json: string): Promise<boolean>
   onError(cause: unknown): void
 }
 
 /** Shows when the record was last saved to a file, and whether the browser may erase it. */
-export function BackupNote({ record, onError }: Props) {
+export function BackupNote({ record, addFile, onError }: Props) {
   const backup = backupOf(record)
   const { saved, handle, problem } = useStore(backup.store)
   const isCurrent = useStore(record.store, () => saved?.revision === revisionOf(record))
   const [isPersistent, setIsPersistent] = useState(false)
   useEffect(() => void navigator.storage?.persisted?.().then(setIsPersistent), [])
-  const choose = () => {
-    // The picker empties an existing file, so it must not suggest the name of an earlier one.
-    const time = new Date().toLocaleString('sv').slice(0, -3).replace(/\D/g, '-')
-    showSaveFilePicker({ suggestedName: `kubarium-record-${time}.json` }).then(
-      (chosen) => backup.choose(chosen),
-      (error) => error.name === 'AbortError' || onError(error),
-    )
+  const choose = async () => {
+    const [chosen] = await showOpenFilePicker()
+    if (!(await addFile(await (await chosen.getFile()).text()))) return
+    // After a long merge, the browser needs another click to ask, so Resume saving appears.
+    await chosen.requestPermission({ mode: 'readwrite' }).catch(() => {})
+    await backup.choose(chosen)
   }
+  const toggle = () =>
+    handle
+      ? backup.choose(undefined)
+      : choose().catch((error) => error.name === 'AbortError' || onError(error))
   const isSafe = !problem && (isCurrent || handle !== undefined)
   const Icon = isSafe ? Check : TriangleAlert
   const savedAt =
@@ -41,7 +49,9 @@ export function BackupNote({ record, onError }: Props) {
       <Icon size={16} aria-hidden className={isSafe ? 'text-green' : 'text-amber'} />
       <div className="min-w-48 flex-1 wrap-anywhere">
         <p className="font-medium">
-          {savedAt ? `Last saved to a file: ${savedAt}.` : 'Not saved to a file yet.'}{' '}
+          {savedAt
+            ? `Last saved to a file: ${savedAt}.`
+            : 'Not saved to a file yet. Press Save record, or open an earlier file.'}{' '}
           {savedAt && !isCurrent && 'The record has changed since.'}
         </p>
         <p role="status">
@@ -59,10 +69,8 @@ export function BackupNote({ record, onError }: Props) {
           Resume saving
         </Button>
       )}
-      {'showSaveFilePicker' in window && (
-        <Button onClick={handle ? () => backup.choose(undefined) : choose}>
-          {handle ? 'Stop saving' : 'Keep a file current…'}
-        </Button>
+      {'showOpenFilePicker' in window && (
+        <Button onClick={toggle}>{handle ? 'Stop saving' : 'Keep a saved file current…'}</Button>
       )}
     </div>
   )

@@ -26,7 +26,7 @@ interface Stored {
 export const BACKUP_PROBLEMS = {
   permission: "The browser needs your permission to keep the record's file current.",
   changed:
-    "Something else changed the record's file, so it isn't kept current. Add it with Open record, and choose a file again.",
+    "Something else changed the record's file, so it isn't kept current. To add those changes, stop saving, and choose it again.",
   failed: "The record's file can't be written. It may have moved, or its disk may be full.",
 }
 
@@ -70,7 +70,7 @@ export class RecordBackup {
     await this.sync({ saved })
   }
 
-  /** Keeps this file current from now on, or none. */
+  /** Keeps this file current from now on, or none. The caller adds its content to the record first. */
   choose(handle: RecordFileHandle | undefined): Promise<void> {
     return this.sync({ handle, written: undefined })
   }

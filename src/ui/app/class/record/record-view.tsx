@@ -17,6 +17,8 @@ import { mergeFile } from './rule-changes'
 import { RuleSwitches } from './rule-switches'
 import { openRecord, verifyAgain } from './verifying'
 
+const OTHER_CLASS = "This file is of another class. Adding it can't be undone."
+
 /** A change of an exam's rules that the teacher hasn't confirmed. */
 interface Proposal {
   readonly id: string
@@ -39,15 +41,14 @@ export function RecordView(props: { readonly classId: string; readonly showsName
     const unconfirmed = await mergeFile(record, file)
     setProposals(unconfirmed?.map((entry) => ({ ...entry, isFromFile: true })) ?? [])
     setStatus(unconfirmed ? { text: 'Added the file to this record.' } : {})
+    return unconfirmed !== undefined
   }
   const open = async (json: string) => {
     const file = parseRecord(json)
-    if (typeof file === 'string') return setStatus({ text: file })
-    if (file.classId === record.classId) return merge(file)
-    setStatus({
-      text: "This file is of another class. Adding it can't be undone.",
-      otherClass: file,
-    })
+    if (typeof file === 'string') setStatus({ text: file })
+    else if (file.classId === record.classId) return merge(file)
+    else setStatus({ text: OTHER_CLASS, otherClass: file })
+    return false
   }
   if (!entries) return <p role="status">{error ?? 'Opening the record…'}</p>
   if (proposal) {
@@ -108,7 +109,7 @@ export function RecordView(props: { readonly classId: string; readonly showsName
           </label>
         )}
       </div>
-      <BackupNote record={record} onError={fail} />
+      <BackupNote record={record} addFile={open} onError={fail} />
       <p role="alert" className="text-red empty:hidden">
         {error}
       </p>
