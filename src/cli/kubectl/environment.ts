@@ -1,3 +1,4 @@
+import { initialCommit, initialVersion } from '../../api/machinery/releases'
 import type { ResourceRef } from '../../api/object'
 import type { Certificate } from '../../api/pki/certificate'
 import type { TypeNode } from '../../api/schema/schema'
@@ -12,7 +13,7 @@ import type { HttpResponse, PortService } from '../../userland/net/network'
 import type { Terminal } from '../../userland/shell/process'
 import type { Input, Output } from '../../userland/shell/streams'
 
-export const userAgent = 'kubectl/v1.36.3 (linux/amd64) kubernetes/7b29fb0'
+export const userAgent = `kubectl/${initialVersion} (linux/amd64) kubernetes/${initialCommit.slice(0, 7)}`
 
 /**
  * Everything that kubectl needs from the computer it runs on. Normally backed by a process; shell

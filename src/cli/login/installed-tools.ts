@@ -1,7 +1,7 @@
 // The executables of a machine's administration tools. They are on the disk from the start, so a
 // container that mounts the machine's root finds them too.
 
-import { initialVersion } from '../../api/machinery/releases'
+import { initialVersion, majorMinor } from '../../api/machinery/releases'
 import { journalPath, machineSystem } from '../../node/runtime/machine-system'
 import { cniFiles } from '../../node/runtime/network/cni'
 import { type FileList, treeOf } from '../../userland/files/build'
@@ -66,7 +66,7 @@ export const serverSystem = once(() =>
 )
 
 export const aptSourcePath = '/etc/apt/sources.list.d/kubernetes.list'
-export const kubernetesRepository = 'https://pkgs.k8s.io/core:/stable:/v1.36/deb'
+export const kubernetesRepository = `https://pkgs.k8s.io/core:/stable:/v${majorMinor}/deb`
 
 /** Returns the root file tree of a Node, prepared as "Installing kubeadm" describes. */
 export const nodeSystem = once(() =>

@@ -1,3 +1,4 @@
+import { majorMinor } from '../../api/machinery/releases'
 import { DEPLOYMENTS, SERVICEACCOUNTS } from '../../api/resources'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { autoscalerImage } from '../autoscaler'
@@ -30,7 +31,7 @@ export function autoscalerAddOn(spec: ClusterSpec): Manifests {
               containers: [
                 {
                   name,
-                  image: `${autoscalerImage}:v1.36.0`,
+                  image: `${autoscalerImage}:v${majorMinor}.0`,
                   command: [
                     `./${name}`,
                     '--v=4',

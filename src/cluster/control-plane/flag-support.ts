@@ -1,6 +1,7 @@
 // Which flags of v1.36's control plane Kubarium simulates. In an exempt value, `$IP` stands for the
 // machine's address and `$PKI` for /etc/kubernetes/pki.
 import type { SupportTable } from '../../api/machinery/not-simulated'
+import { majorMinor } from '../../api/machinery/releases'
 
 /** The flags of all components but etcd. `feature-gates.ts` checks each gate. */
 const common: SupportTable = {
@@ -10,7 +11,7 @@ const common: SupportTable = {
     log-flush-frequency log-json-info-buffer-size log-json-split-stream log-text-info-buffer-size
     log-text-split-stream permit-address-sharing`,
   unsimulated: `allow-metric-labels allow-metric-labels-manifest cert-dir contention-profiling=false
-    disable-http2-serving disabled-metrics emulated-version=1.36 help logging-format=text
+    disable-http2-serving disabled-metrics emulated-version=${majorMinor} help logging-format=text
     min-compatibility-version permit-port-sharing profiling=false requestheader-uid-headers
     show-hidden-metrics-for-version tls-cipher-suites tls-curve-preferences tls-min-version
     tls-sni-cert-key v=0|1|2 version vmodule`,

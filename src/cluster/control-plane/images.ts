@@ -1,4 +1,4 @@
-import { initialVersion } from '../../api/machinery/releases'
+import { initialVersion, isSimulatedRelease } from '../../api/machinery/releases'
 
 const otherTags: { readonly [name: string]: string } = { etcd: '3.6.8-0', coredns: 'v1.14.2' }
 
@@ -32,9 +32,11 @@ export function componentImage(name: ComponentName, version = initialVersion): s
   return `${componentImages[name]}:${otherTags[name] ?? version}`
 }
 
-/** The release that a component's image contains. Undefined if its tag is no patch of v1.36. */
-export const releaseOfImage = (image: string): string | undefined =>
-  /:(v1\.36\.\d+)$/.exec(image)?.[1]
+/** The release that a component's image contains. Undefined if its tag is no simulated release. */
+export const releaseOfImage = (image: string): string | undefined => {
+  const tag = /:([^:]+)$/.exec(image)?.[1] ?? ''
+  return isSimulatedRelease(tag) ? tag : undefined
+}
 
 const pauseImage = 'registry.k8s.io/pause:3.10.2'
 

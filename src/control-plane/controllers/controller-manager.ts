@@ -1,4 +1,5 @@
 import type { Cel } from '../../api/cel/cel'
+import { initialVersion } from '../../api/machinery/releases'
 import { formatTime } from '../../api/machinery/time'
 import type { KubeObject, ResourceRef } from '../../api/object'
 import { ApiClient, type Credentials } from '../../client/api-client'
@@ -27,7 +28,7 @@ export interface ControllerManagerOptions {
   readonly cel: () => Cel
 }
 
-const version = 'kube-controller-manager/v1.36.3 (linux/amd64) kubernetes'
+const version = `kube-controller-manager/${initialVersion} (linux/amd64) kubernetes`
 const managerIdentity: Identity = {
   user: 'system:kube-controller-manager',
   groups: ['system:authenticated'],

@@ -2,6 +2,7 @@ import type { Node, Service } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { owningServiceKey } from '../../api/machinery/endpoint-slice'
 import { notSimulatedNotice } from '../../api/machinery/not-simulated'
+import { initialVersion } from '../../api/machinery/releases'
 import { keyOf, splitKey } from '../../api/object'
 import { ENDPOINTSLICES, NODES, SERVICES } from '../../api/resources'
 import { ApiClient } from '../../client/api-client'
@@ -83,7 +84,7 @@ export class KubeProxy implements Process {
     this.#client = new ApiClient(env, {
       server: options.server,
       identity: systemAccount('kube-proxy'),
-      userAgent: 'kube-proxy/v1.36.3 (linux/amd64)',
+      userAgent: `kube-proxy/${initialVersion} (linux/amd64)`,
     })
     this.#informers = new InformerSet(env, this.#client)
     this.#services = this.#informers.for<Service>(SERVICES).store

@@ -1,3 +1,4 @@
+import { majorMinor } from '../../api/machinery/releases'
 import { fullImageName, type ImageName, repositoryOf } from './images/image-name'
 import type { PullFailure } from './images/registry'
 
@@ -78,7 +79,7 @@ const containerd: RuntimeKind = {
 
 const crio: RuntimeKind = {
   name: 'cri-o',
-  version: '1.36.0',
+  version: `${majorMinor}.0`,
   process: 'crio',
   command: '/usr/bin/crio',
   monitorCommand: (id) => `/usr/libexec/crio/conmon -c ${id} -r /usr/libexec/crio/crun`,

@@ -2,6 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import ts from 'typescript'
 import { describe, expect, it } from 'vitest'
+import { minorVersion } from '../../api/machinery/releases'
 
 const src = path.resolve(import.meta.dirname, '../..')
 
@@ -70,6 +71,12 @@ describe('the source', () => {
   it('builds a subject from an API path only in subjectOfPath', () => {
     const others = withoutTests.filter((file) => !file.endsWith('object-path.ts'))
     expect(findings(others, (line) => line.includes("kind: 'object', key"))).toEqual([])
+  })
+
+  it('derives the Kubernetes version from releases.ts', () => {
+    const product = withoutTests.filter((file) => !path.relative(src, file).startsWith('testing'))
+    const version = new RegExp(String.raw`((?<!busybox:|[\d.])1\.|\\\.|minor: ')${minorVersion}\b`)
+    expect(findings(product, (line) => version.test(line) && !isComment(line))).toEqual([])
   })
 
   it('spreads no literal', () => {

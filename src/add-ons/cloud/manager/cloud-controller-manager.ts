@@ -1,4 +1,5 @@
 import type { Node, Service } from '../../../api/generated/core-v1'
+import { initialVersion } from '../../../api/machinery/releases'
 import { NODES, SERVICES } from '../../../api/resources'
 import { ApiClient, type Credentials } from '../../../client/api-client'
 import { EventRecorder } from '../../../client/event-recorder'
@@ -32,7 +33,7 @@ const controllers: { readonly [name: string]: CloudController } = {
 }
 
 const name = 'cloud-controller-manager'
-const version = `${name}/v1.36.3 (linux/amd64) kubernetes`
+const version = `${name}/${initialVersion} (linux/amd64) kubernetes`
 const limit = { qps: 20, burst: 30 }
 
 /**

@@ -1,3 +1,4 @@
+import { majorMinor, minorVersion } from '../../../api/machinery/releases'
 import { HelmError } from './error'
 
 /** What `.Capabilities` reports about a cluster. */
@@ -34,7 +35,7 @@ const compiledVersions = {
 
 /** The capabilities without a cluster. Unlike a cluster's, they list no kinds. */
 export const defaultCapabilities: Capabilities = {
-  kubeVersion: { version: 'v1.36.0', major: '1', minor: '36' },
+  kubeVersion: { version: `v${majorMinor}.0`, major: '1', minor: minorVersion },
   apiVersions: [
     'v1',
     ...Object.entries(compiledVersions).flatMap(([group, versions]) =>

@@ -1,5 +1,6 @@
 // `kubectl version`. Mirrors `Options.Run` in k8s.io/kubectl/pkg/cmd/version.
 
+import { latestCommit, latestVersion, minorVersion } from '../../../api/machinery/releases'
 import { CliFailure } from '../../cobra/failure'
 import type { Command } from '../call'
 import { interfaceOf } from '../interface/interface'
@@ -17,9 +18,9 @@ interface BuildInfo {
  */
 const defaultBuild = {
   major: '1',
-  minor: '36',
-  gitVersion: 'v1.36.4',
-  gitCommit: 'bb826b1d48562f110659e64e8ec444327433db95',
+  minor: minorVersion,
+  gitVersion: latestVersion,
+  gitCommit: latestCommit,
   gitTreeState: 'clean',
   buildDate: '2026-09-29T20:03:31Z',
   goVersion: 'go1.27.1',

@@ -1,6 +1,7 @@
 // The `crictl` program, after cmd/crictl/main.go in kubernetes-sigs/cri-tools. It uses urfave/cli,
 // whose syntax and messages differ from cobra's.
 import { notSimulatedNotice, optionNames } from '../../../api/machinery/not-simulated'
+import { majorMinor } from '../../../api/machinery/releases'
 import { type Cri, criServiceName, validateEndpoint } from '../../../node/runtime/cri'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
@@ -115,7 +116,9 @@ function* runCommand(env: ProcessEnv, process: Process): Task<number> {
     throw new CliFailure(`Kubarium doesn't simulate crictl ${name}`)
   }
   if (global.has('v') || global.has('h') || !command) {
-    yield* process.print(global.has('v') ? 'crictl version v1.36.0\n' : usageOf('', globalRules))
+    yield* process.print(
+      global.has('v') ? `crictl version v${majorMinor}.0\n` : usageOf('', globalRules),
+    )
     return command || name === 'help' ? 0 : 1
   }
   if (/^(help|-h|--help)$/.test(args[0] ?? '')) {

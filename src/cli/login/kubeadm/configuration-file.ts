@@ -1,6 +1,7 @@
 // Builds a `ClusterConfiguration` from `--config`, flags and defaults:
 // `LoadOrDefaultInitConfiguration` in cmd/kubeadm/app/util/config.
 
+import { majorMinor } from '../../../api/machinery/releases'
 import { applyMergePatch } from '../../../api/patch/merge-patch'
 import type { Task } from '../../../sim/task'
 import { textOf, toByteArray } from '../../../std/bytes'
@@ -71,7 +72,9 @@ export function* localConfiguration(call: KubeadmCall): Task<ClusterConfiguratio
     return flags.has(flag) && path.split('.').reduceRight<unknown>(nest, value)
   })
   const version = String(flags.get('kubernetes-version') || document?.kubernetesVersion || 'stable')
-  const isLabel = /^(stable|latest)(-1(\.36)?)?$/.test(version)
+  const isLabel = ['stable', 'latest'].some((label) =>
+    [label, `${label}-1`, `${label}-${majorMinor}`].includes(version),
+  )
   const text = patchYaml(host.installed.cluster, [
     !isInstalled && clusterDefaults,
     (document?.etcd as Section)?.external && { etcd: null },

@@ -1,4 +1,5 @@
 import type { LifecycleHandler, Pod } from '../../../api/generated/core-v1'
+import { majorMinor } from '../../../api/machinery/releases'
 import type { ProcessEnv } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, minutes, seconds } from '../../../sim/time'
@@ -7,7 +8,7 @@ import { type ContainerTarget, httpGet } from '../probes/http-get'
 
 const httpTimeout: Micros = minutes(1)
 const execTimeout: Micros = minutes(60)
-const userAgent = 'kube-lifecycle/1.36'
+const userAgent = `kube-lifecycle/${majorMinor}`
 
 /**
  * Runs a postStart or preStop hook to completion, like the kubelet's `HandlerRunner`. Returns the

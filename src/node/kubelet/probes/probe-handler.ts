@@ -5,6 +5,7 @@ import type {
   Probe,
   TCPSocketAction,
 } from '../../../api/generated/core-v1'
+import { majorMinor } from '../../../api/machinery/releases'
 import { Future } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
 import type { ExecResult } from '../../runtime/cri'
@@ -28,7 +29,7 @@ export interface ProbeOutcome {
 }
 
 const outputMax = 10 * 1024
-const userAgent = 'kube-probe/1.36'
+const userAgent = `kube-probe/${majorMinor}`
 
 /**
  * Runs one exec, HTTP, gRPC or TCP probe, with the real kubelet's messages. The prober's

@@ -1,5 +1,6 @@
 // The input of `kubeadm init`: `newInitData` in cmd/kubeadm/app/cmd.
 import type { ConfigMap } from '../../../../api/generated/core-v1'
+import { majorMinor } from '../../../../api/machinery/releases'
 import type { Task } from '../../../../sim/task'
 import { toYaml } from '../../../../std/yaml-text'
 import { CliFailure } from '../../../cobra/failure'
@@ -100,7 +101,10 @@ export function* printInitDefaults(call: KubeadmCall): Task<void> {
     localAPIEndpoint: { advertiseAddress: '1.2.3.4', bindPort: 6443 },
     ...nodeDefaults('node'),
   })
-  const cluster = patchYaml(installed.cluster, [clusterDefaults, { kubernetesVersion: '1.36.0' }])
+  const cluster = patchYaml(installed.cluster, [
+    clusterDefaults,
+    { kubernetesVersion: `${majorMinor}.0` },
+  ])
   const components = listFlag(call, 'component-configs').map((kind) => {
     if (kind === 'KubeletConfiguration') return installed.kubelet
     if (kind !== 'KubeProxyConfiguration') {

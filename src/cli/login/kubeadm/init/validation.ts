@@ -2,6 +2,7 @@
 
 import { formatAddressRange, isInRange, parseRange } from '../../../../api/machinery/address-range'
 import { aggregateMessages } from '../../../../api/machinery/field'
+import { isSimulatedRelease } from '../../../../api/machinery/releases'
 import type { Task } from '../../../../sim/task'
 import { CliFailure } from '../../../cobra/failure'
 import { type KubeadmCall, warn } from '../call'
@@ -104,7 +105,7 @@ export function* validateCluster(
   configuration: ClusterConfiguration,
 ): Task<void> {
   const { kubernetesVersion, controlPlaneEndpoint: endpoint } = configuration
-  if (!/^v1\.36\.\d+$/.test(kubernetesVersion)) {
+  if (!isSimulatedRelease(kubernetesVersion)) {
     throw new CliFailure(
       `Kubarium doesn't simulate the Kubernetes version "${kubernetesVersion}"; use ${host.build.gitVersion}`,
     )
