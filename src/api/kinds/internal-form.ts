@@ -8,6 +8,7 @@ import data from '../data/internal-types.json'
  * The fields of the structs in `pkg/apis/core` (Kubernetes v1.36, Apache-2.0), in order, each as
  * `GoName/jsonName:type`. The JSON name is left out if only its case differs. The type is a struct or
  * a zero value in JSON, after `*` if the field can be nil. It is left out for a string.
+ * The file is kept by hand.
  */
 const structs: { readonly [name: string]: string } = data
 

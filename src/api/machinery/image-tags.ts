@@ -3,7 +3,7 @@ import officialImages from '../data/official-images.json'
 /**
  * All tags that one of Docker Hub's official images has had. A tag starts with one of the
  * `versions`, and `flavours` can follow after hyphens. `1.27.0~5` means 1.27.0 to 1.27.5, `3~5,8`
- * means 3, 4, 5 and 8, and `#` matches a date or a build number.
+ * means 3, 4, 5 and 8, and `#` matches a date or a build number. The file is kept by hand.
  */
 interface ImageTags {
   readonly versions: string
