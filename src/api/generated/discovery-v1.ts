@@ -35,7 +35,7 @@ export interface EndpointSlice {
   readonly kind?: string
   readonly apiVersion?: string
   readonly metadata: ObjectMeta
-  readonly addressType:  | (string & {})
+  readonly addressType: 'FQDN' | 'IPv4' | 'IPv6' | (string & {})
   readonly endpoints?: readonly (Endpoint)[] | null
   readonly ports?: readonly (EndpointPort)[] | null
 }

@@ -4,7 +4,7 @@ import type { Condition, LabelSelector, ObjectMeta } from './meta-v1'
 
 export interface HTTPIngressPath {
   readonly path?: string
-  readonly pathType:  | (string & {})
+  readonly pathType: 'Exact' | 'ImplementationSpecific' | 'Prefix' | (string & {})
   readonly backend: IngressBackend
 }
 

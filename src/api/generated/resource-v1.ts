@@ -160,7 +160,7 @@ export interface DeviceSubRequest {
   readonly name: string
   readonly deviceClassName: string
   readonly selectors?: readonly (DeviceSelector)[]
-  readonly allocationMode?:  | (string & {})
+  readonly allocationMode?: 'All' | 'ExactCount' | (string & {})
   readonly count?: number
   readonly tolerations?: readonly (DeviceToleration)[]
   readonly capacity?: CapacityRequirements
@@ -184,7 +184,7 @@ export interface DeviceToleration {
 export interface ExactDeviceRequest {
   readonly deviceClassName: string
   readonly selectors?: readonly (DeviceSelector)[]
-  readonly allocationMode?:  | (string & {})
+  readonly allocationMode?: 'All' | 'ExactCount' | (string & {})
   readonly count?: number
   readonly adminAccess?: boolean
   readonly tolerations?: readonly (DeviceToleration)[]
