@@ -20,6 +20,8 @@ import { monacoThemeName } from './themes'
 
 export const APPEARANCE: monaco.editor.IStandaloneEditorConstructionOptions = {
   automaticLayout: true,
+  // With Chromium's EditContext, Monaco exposes no text to screen readers. Its textarea does.
+  editContext: false,
   fontFamily: '"JetBrains Mono Variable", monospace',
   lineNumbersMinChars: 4,
   minimap: { enabled: false },
