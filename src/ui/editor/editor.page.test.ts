@@ -11,6 +11,7 @@ it('offers a failed Apply until its text changes, and quotes the line at fault',
   const failure = () => applyFailureStore(page.session).getState().failure?.sentence
   await page.apply(web(-1, 'nginx:1.27'))
   await page.until(() => expect(failure()).toBe('Apply failed for 1 of 2 objects in web.yaml.'))
+  expect(page.text('announcements')).toMatch(/in web.yaml. Line \d+: .*replicas/)
 
   const misspelled = web(1, 'ngnix:1.27')
   await page.write(misspelled.replace('name: web', 'name: other'))

@@ -20,6 +20,7 @@ export function NoticeOffer({ notice }: { readonly notice: Notice }) {
   return <Offer id="notice" rank="reply" tone={tone} text={text} action={action} isSilent />
 }
 
+/** The editor announces the failure, together with its first error. */
 export function ApplyFailureOffer() {
   const failure = applyFailureStore.use((state) => state.failure)
   const isOld = useHasLaterAction(failure?.action)
@@ -36,6 +37,7 @@ export function ApplyFailureOffer() {
       tone="bad"
       text={failure.sentence}
       action={action}
+      isSilent
     />
   )
 }

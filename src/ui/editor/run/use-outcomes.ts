@@ -31,7 +31,7 @@ export type SetOutcome = (
 
 /**
  * Stores each tab's latest results, marks the lines with errors, and announces the results to
- * screen readers. The narrator announces a failed Apply.
+ * screen readers.
  */
 export function useOutcomes(editor: RefObject<TextEditor | undefined>): [Outcomes, SetOutcome] {
   const page = usePage()
@@ -45,7 +45,7 @@ export function useOutcomes(editor: RefObject<TextEditor | undefined>): [Outcome
       editor.current?.markErrors(tab, errorMarks(messages))
       if (!messages.some(({ tone }) => tone === 'bad')) historyAtError.current.delete(tab)
       else historyAtError.current.set(tab, shellHistoryStore(page).getState().typedLines)
-      if (messages.length > 0 && !details?.failure) announce(page, formatAnnouncement(messages))
+      if (messages.length > 0) announce(page, formatAnnouncement(messages, details?.failure))
     },
     [editor],
   )
@@ -78,11 +78,16 @@ const errorMarks = (messages: readonly Message[]): readonly TextMark[] =>
 
 /**
  * Formats results for a screen reader: the only message, or the summary followed by the first
- * error.
+ * error and its line.
  */
-function formatAnnouncement(messages: readonly Message[]): string {
+function formatAnnouncement(messages: readonly Message[], failure?: string): string {
   const [first] = messages
-  if (messages.length === 1 && first) return first.text
   const bad = messages.find(({ tone }) => tone === 'bad')
-  return `${summarizeMessages(messages)}. ${bad?.text ?? ''}`
+  if (messages.length === 1 && first && !failure) return withLine(first)
+  return `${failure ?? `${summarizeMessages(messages)}.`} ${bad ? withLine(bad) : ''}`
+}
+
+function withLine({ tone, range, text }: Message): string {
+  if (tone !== 'bad' || !range) return text
+  return `Line ${range.startLine}${range.file ? ` of ${range.file}` : ''}: ${text}`
 }
