@@ -13,6 +13,7 @@ import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { useValue } from '../session/sources/hooks'
 import { storyStore } from '../session/teaching/story-state'
+import { announce } from '../session/view/announce'
 import { packetsAction, speedChoices } from './clock-actions'
 import { cancelFastForward } from './fast-forward'
 import { stepForward } from './next'
@@ -75,8 +76,11 @@ const ClockButtons = memo(function ClockButtons({ session, mode, isBrief }: Butt
         label={paused ? 'Run' : 'Pause'}
         keys="Space"
         data-testid="pause"
-        pressed={paused}
-        onClick={() => togglePause(session)}
+        className={paused ? 'border-accent bg-accent-soft text-accent' : ''}
+        onClick={() => {
+          announce(session.page, paused ? 'Clock running.' : 'Clock paused.')
+          return togglePause(session)
+        }}
         onPointerEnter={() => userInputStore(session.page).setState({ isPointerOnPause: true })}
         onPointerLeave={() => userInputStore(session.page).setState({ isPointerOnPause: false })}
       />
