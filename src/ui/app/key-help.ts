@@ -19,6 +19,7 @@ const EXTRA_KEYS: { readonly [group: string]: readonly KeyHelp[] } = {
     { keys: 'F2', description: 'Rename the selected tab' },
     { keys: 'Del', description: 'Close the selected tab' },
     { keys: 'Esc  Tab', description: 'Leave the editor' },
+    { keys: 'Shift + Tab', description: 'Leave the terminal' },
   ],
   View: [
     { keys: 'Ctrl/Cmd + K', description: 'Command palette' },

@@ -31,6 +31,7 @@ export function openScreen(
   blockUnsafeSequences(terminal)
   terminal.open(container)
   terminal.textarea?.setAttribute('aria-label', 'Type a command')
+  terminal.textarea?.setAttribute('aria-description', 'Press Shift+Tab to leave the terminal.')
   terminal.attachCustomKeyEventHandler((event) => filterKey(terminal, event))
   forwardInsertedText(terminal)
   bracketPastes(terminal, terminal.element!)

@@ -60,7 +60,7 @@ export default function TerminalPanel({ isShown, isBesideStage, canHide = true }
       {tabs.map((tab) => (
         <Screen key={tab.id} tab={tab} isCurrent={isShown && tab.id === current} />
       ))}
-      <PausedHint />
+      {canHide && <PausedHint />}
     </section>
   )
 }
