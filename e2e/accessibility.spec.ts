@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { axeViolations } from './axe'
-import { choose, Playground } from './page'
+import { choose, Playground, small } from './page'
 
 interface AuditOptions {
   /**
@@ -176,5 +176,41 @@ test.describe('axe finds no violations in the light and dark themes', () => {
       const drain = () => expect(page.getByTestId('notice')).toContainText('worker-1')
       await auditor.audit('a drain', drain, timeline, { closeKey: '' })
     })
+  })
+})
+
+test('the page works with a screen reader, with forced colors, and at 400 % zoom', async ({
+  page,
+}) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  await page.emulateMedia({ forcedColors: 'active' })
+  await new Playground(page).open('/', small)
+
+  await test.step("the editor's text is exposed and visible", async () => {
+    const editor = page.locator('.monaco-editor').first()
+    await editor.click()
+    await expect(editor.getByRole('textbox')).toHaveValue(/apiVersion/)
+    await expect(editor).toHaveCSS('background-color', 'rgb(255, 255, 255)')
+  })
+
+  await test.step('state and focus are visible, and a menu silences nothing', async () => {
+    await expect(button('Machines')).toHaveCSS('outline-style', 'solid')
+    await expect(button('Run')).not.toHaveAttribute('aria-pressed')
+    await button('Menu').press('Enter')
+    await expect(page.getByRole('menuitem').first()).toHaveCSS('outline-style', 'solid')
+    await expect(
+      page.locator('[data-testid="announcements"]:not([inert], [inert] *)'),
+    ).toBeAttached()
+    await page.keyboard.press('Escape')
+  })
+
+  await test.step('the page scrolls to a whole terminal', async () => {
+    await page.setViewportSize({ width: 320, height: 256 })
+    await button('Terminal').click()
+    const screen = page.getByTestId('terminal-screen')
+    await expect(screen.getByRole('textbox')).toHaveAccessibleDescription(/Shift\+Tab/)
+    await screen.scrollIntoViewIfNeeded()
+    await expect(screen).toBeInViewport({ ratio: 0.99 })
+    expect((await page.getByTestId('graph').boundingBox())?.height).toBeGreaterThan(150)
   })
 })

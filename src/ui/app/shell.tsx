@@ -27,7 +27,10 @@ export function AppShell() {
   const isExam = lessonTabStore.use((state) => state.examView === 'screen')
   useRenderWhenPanelsLoad()
   return (
-    <div className="flex h-full flex-col" data-testid="page">
+    <div
+      className="flex h-full flex-col zoomed:relative zoomed:overflow-x-hidden"
+      data-testid="page"
+    >
       <ClassLayer />
       {isExam ? (
         <Lazy what="The exam" fallback={null}>

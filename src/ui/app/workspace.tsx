@@ -150,7 +150,7 @@ function Main({ room, hasWideTerminal, children }: MainProps) {
   }
   return (
     <main
-      className="workspace min-h-0 flex-1"
+      className="workspace min-h-0 flex-1 zoomed:h-110 zoomed:flex-none"
       style={sizes as CSSProperties}
       data-needs-typing={needsTyping && !hasCloseUp}
       data-browser={hasBrowser ? (isBrowserEnlarged ? 'large' : 'small') : undefined}

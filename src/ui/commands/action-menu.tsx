@@ -152,7 +152,7 @@ function Item({
       onAction={hasSubmenu ? undefined : action.run}
       data-action={action.id}
       className={({ isFocused, isDisabled, isOpen }) =>
-        `flex items-center gap-2 rounded-lg px-2.5 py-1.5 text-[13px] outline-none ${
+        `flex items-center gap-2 rounded-lg px-2.5 py-1.5 text-[13px] -outline-offset-2 not-data-focus-visible:outline-none ${
           isDisabled ? 'text-muted' : action.danger ? 'text-red' : 'text-ink'
         } ${isFocused || isOpen ? 'bg-hover' : ''}`
       }

@@ -240,7 +240,7 @@ function Option({ id, command, selected, onHover, onRun }: OptionProps) {
       aria-selected={selected}
       aria-disabled={disabled !== undefined}
       data-command={command.id}
-      className={`flex h-8 items-center gap-3 rounded-lg px-2.5 text-[13px] ${selected ? 'bg-accent-soft' : ''} ${disabled ? 'text-muted' : 'text-ink'}`}
+      className={`flex h-8 items-center gap-3 rounded-lg px-2.5 text-[13px] ${selected ? 'bg-accent-soft inset-ring inset-ring-accent' : ''} ${disabled ? 'text-muted' : 'text-ink'}`}
       onMouseMove={selected ? undefined : onHover}
       onClick={onRun}
     >

@@ -26,7 +26,7 @@ export default function ReviewDialog({ review, attachment }: Props) {
   const isDestructive = ['delete', 'drain', 'evict'].includes(verb)
   return (
     <ModalDialog
-      boxClassName="flex max-h-[94vh] w-[min(860px,94vw)] flex-col overflow-hidden"
+      boxClassName="flex max-h-[94vh] w-[min(860px,94vw)] flex-col overflow-hidden zoomed:max-h-none"
       onClose={cancel}
       role="alertdialog"
       className="flex min-h-0 flex-col"

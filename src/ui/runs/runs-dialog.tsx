@@ -70,7 +70,7 @@ export function RunsDialog({ current, onSwitchRun }: Props) {
             file too.
           </p>
         )}
-        <div className="flex gap-2">
+        <div className="flex flex-wrap gap-2">
           <Button variant="primary" onClick={() => saveRun(session)}>
             <Save size={15} aria-hidden /> Save this run…
           </Button>

@@ -23,7 +23,7 @@ export default function StudentLayer() {
   const { follow, isPractice } = postponedStore.use()
   if (!client) return null
   return (
-    <aside className="class-bars" aria-label="Class">
+    <aside className="class-bars zoomed:max-h-none" aria-label="Class">
       {(isSmall || examView === 'screen') && (
         <p className="class-note bg-surface">
           <span className="flex-1">Live class</span> <HelpButton />

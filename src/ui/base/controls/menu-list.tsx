@@ -60,7 +60,7 @@ function Item({ entry, onChoose }: { readonly entry: MenuEntry } & Pick<Props, '
       isDisabled={entry.isDisabled}
       onAction={() => onChoose(entry)}
       data-entry={entry.id}
-      className="flex items-center gap-2 rounded-lg px-2.5 py-1.5 text-[13px] outline-none data-disabled:text-muted data-focused:bg-hover"
+      className="flex items-center gap-2 rounded-lg px-2.5 py-1.5 text-[13px] -outline-offset-2 not-data-focus-visible:outline-none data-disabled:text-muted data-focused:bg-hover"
     >
       {entry.icon && <entry.icon size={15} aria-hidden className="shrink-0" />}
       <span className="max-w-72 truncate">{entry.label}</span>

@@ -22,7 +22,7 @@ export function ModalDialog(props: Props) {
       isOpen
       isDismissable={!ignoresOutsideClick}
       onOpenChange={(isOpen) => !isOpen && onClose()}
-      className={`fixed inset-0 grid bg-[rgb(10_14_24/0.45)] ${placeClassName ?? 'z-40 place-items-center'}`}
+      className={`fixed inset-0 grid bg-[rgb(10_14_24/0.45)] zoomed:overflow-y-auto ${placeClassName ?? 'z-40 place-items-center'}`}
     >
       <Modal
         className={`rounded-2xl border border-line bg-surface shadow-xl outline-none ${boxClassName}`}

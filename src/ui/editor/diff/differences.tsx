@@ -34,7 +34,7 @@ export default function Differences({ previews, client, onApply, onDone }: Props
   const changes = previews.filter(({ verb }) => verb !== 'unchanged').length
   return (
     <ModalDialog
-      boxClassName="flex h-[min(760px,90vh)] w-[min(980px,94vw)] flex-col"
+      boxClassName="flex h-[min(760px,90vh)] w-[min(980px,94vw)] flex-col zoomed:h-140"
       onClose={onDone}
       className="flex min-h-0 flex-1 flex-col p-5"
       data-testid="differences"

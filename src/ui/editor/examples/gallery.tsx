@@ -57,7 +57,7 @@ export default function Gallery({ onDone }: Props) {
   }
   return (
     <ModalDialog
-      boxClassName="flex h-[min(680px,92vh)] w-[min(960px,94vw)] flex-col"
+      boxClassName="flex h-[min(680px,92vh)] w-[min(960px,94vw)] flex-col zoomed:h-140"
       onClose={onDone}
       className="flex min-h-0 flex-1 flex-col"
       data-testid="gallery"

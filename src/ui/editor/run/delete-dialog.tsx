@@ -22,7 +22,7 @@ export default function DeleteDialog({ targets, onConfirm, onDone }: Props) {
   const objects = existing.length === 1 ? '1 object' : `${existing.length} objects`
   return (
     <ModalDialog
-      boxClassName="flex max-h-[86vh] w-[min(480px,94vw)] flex-col"
+      boxClassName="flex max-h-[86vh] w-[min(480px,94vw)] flex-col zoomed:max-h-none"
       onClose={onDone}
       role="alertdialog"
       className="flex min-h-0 flex-col p-5"

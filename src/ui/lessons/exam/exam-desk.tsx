@@ -40,7 +40,7 @@ export function ExamDesk({ open, sitting, terminal, editor }: SittingProps & Exa
         {sitting.isTimed ? <TimeLeft open={open} sitting={sitting} /> : <p>Untimed</p>}
         <Button onClick={() => confirmFinish(open, sitting)}>Finish…</Button>
       </header>
-      <main className="flex min-h-0 flex-1 max-md:flex-col">
+      <main className="flex min-h-0 flex-1 max-md:flex-col zoomed:flex-none">
         <ExamTasks open={open} sitting={sitting} focusInput={() => lastInput.current?.focus()} />
         <div
           className="flex min-h-0 min-w-0 flex-1 flex-col"
@@ -48,8 +48,12 @@ export function ExamDesk({ open, sitting, terminal, editor }: SittingProps & Exa
             if (target.matches('textarea, [role="textbox"]')) lastInput.current = target
           }}
         >
-          {editor && <div className="enlarged min-h-0 flex-3 border-b border-line">{editor}</div>}
-          <div className="min-h-0 flex-1">{terminal}</div>
+          {editor && (
+            <div className="enlarged min-h-0 flex-3 border-b border-line zoomed:h-80 zoomed:flex-none">
+              {editor}
+            </div>
+          )}
+          <div className="min-h-0 flex-1 zoomed:h-screen zoomed:flex-none">{terminal}</div>
         </div>
       </main>
     </>

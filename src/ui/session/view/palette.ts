@@ -82,6 +82,8 @@ export function usePalette(): Palette {
 function readPalette(theme: Theme): Palette {
   const probe = document.createElement('span')
   probe.dataset.theme = theme
+  // With forced colors, every token would resolve to the system's text color.
+  probe.style.forcedColorAdjust = 'none'
   document.body.append(probe)
   const read = (token: string) => {
     probe.style.color = `var(${token})`
