@@ -33,9 +33,11 @@ test('an exam survives a reload and translation, is scored by replay, and ends w
   await new Playground(page).goto(`/${hash}`, { isFirstVisit: true })
   // The reload restores the clock, so the exam has then lasted for ten minutes.
   await skipMinutes(-10)
+  await expect(page.getByLabel('Exam rules')).toHaveAccessibleDescription(/in any order/)
   await click('Start exam')
   await run('kubectl scale deploy web --replicas=2', 'scaled')
   await run('export app=web; mkdir work; cd work', '~/work#')
+  await expect(page.getByLabel('Task', { exact: true })).toHaveAccessibleDescription(/web/)
   await click('Flag task')
   await click('2. Complete a ConfigMap 4 points')
   await expect(screen.getByRole('textbox')).toBeFocused()

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type ReactNode, useEffect, useId, useRef } from 'react'
 
 interface Props {
   readonly label: string
@@ -9,10 +9,11 @@ interface Props {
 
 /**
  * A part of the lesson that scrolls into view when it appears. It also takes the keyboard focus, unless
- * the user is working outside the lesson.
+ * the user is working outside the lesson. A screen reader then reads its text as its description.
  */
 export function Revealed({ label, className = '', testId, children }: Props) {
   const element = useRef<HTMLFieldSetElement>(null)
+  const textId = useId()
   useEffect(() => {
     const part = element.current
     if (!part) return undefined
@@ -31,10 +32,13 @@ export function Revealed({ label, className = '', testId, children }: Props) {
       ref={element}
       tabIndex={-1}
       aria-label={label}
+      aria-describedby={textId}
       className={`lesson-section ${className}`}
       data-testid={testId}
     >
-      {children}
+      <div id={textId} className="contents">
+        {children}
+      </div>
     </fieldset>
   )
 }

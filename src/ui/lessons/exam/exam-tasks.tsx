@@ -1,12 +1,13 @@
 import { ArrowRight, Flag } from 'lucide-react'
-import type { KeyboardEvent, MouseEvent } from 'react'
+import { type KeyboardEvent, type MouseEvent, useEffect } from 'react'
 import { formatCount } from '../../../lab/explanations/words'
 import { pointsOf } from '../../../lessons/exam/score'
 import { Button } from '../../base/controls/button'
 import type { OpenLesson } from '../../session/teaching/open-lesson'
+import { announce } from '../../session/view/announce'
 import { LessonText } from '../lesson-text'
 import type { Sitting } from '../progress-format'
-import { updateSitting } from './sitting'
+import { secondsLeft, updateSitting } from './sitting'
 
 export interface SittingProps {
   readonly open: OpenLesson
@@ -36,26 +37,41 @@ export function ExamTasks({ open, sitting, focusInput }: Props) {
   const next = (current + 1) % steps.length
   const task = steps[current]!
   const isFlagged = flagged.includes(current)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs for each task and each flag
+  useEffect(() => {
+    const minutes = Math.floor(secondsLeft(open.lesson, sitting) / 60)
+    const time = sitting.isTimed ? ` ${formatCount(minutes, 'minute')} left.` : ''
+    const flag = isFlagged ? ', flagged' : ''
+    announce(open.session.page, `Task ${current + 1}${flag}: ${task.title}.${time}`)
+  }, [current, isFlagged])
   const toggleFlag = () =>
     updateSitting(open, {
       flagged: isFlagged ? flagged.filter((other) => other !== current) : [...flagged, current],
     })
   return (
     <div
-      className="enlarged flex shrink-0 flex-col border-line bg-surface wrap-anywhere max-md:h-[45%] max-md:border-b md:w-[clamp(320px,30%,480px)] md:border-r"
+      className="enlarged flex shrink-0 flex-col border-line bg-surface wrap-anywhere max-md:h-[45%] max-md:border-b md:w-[clamp(320px,30%,480px)] md:border-r zoomed:h-auto"
       onClickCapture={(event) => isPlainClick(event) && focusInput()}
       onKeyDownCapture={(event) => isTyping(event) && focusInput()}
     >
       <TaskNumbers open={open} flagged={flagged} current={current} />
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the task */}
-      <section key={current} aria-label="Task" tabIndex={0} className="lesson-body gap-2 pt-3">
+      <section
+        key={current}
+        aria-label="Task"
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the task
+        tabIndex={0}
+        className="lesson-body gap-2 pt-3"
+        aria-describedby="exam-task"
+      >
         <p className="-mb-1 text-[13px] text-muted">
           Task {current + 1} of {steps.length} · {formatCount(pointsOf(task), 'point')}
         </p>
         <h2 className="lesson-title">
           {current + 1}. {task.title}
         </h2>
-        <LessonText text={[...task.intro, ...task.instructions]} />
+        <div id="exam-task" className="contents">
+          <LessonText text={[...task.intro, ...task.instructions]} />
+        </div>
       </section>
       <div className="flex shrink-0 justify-between gap-2 border-t border-line p-2">
         <Button icon={Flag} onClick={toggleFlag}>

@@ -23,6 +23,9 @@ it('keeps the keyboard in the terminal and the exam during a replay, and shows t
   await click('Next task')
   await click('Flag task')
   expect(page.role('region', 'Task').textContent).toContain('Task 2 of 3 · 4 points')
+  expect(page.text('announcements')).toMatch(
+    /Task 2, flagged: Complete a ConfigMap. \d+ minutes left/,
+  )
   await click('3. Label a node 2 points')
   await page.click(page.role('heading', '3. Label a node'))
   expect(document.activeElement).toBe(shell)
