@@ -85,9 +85,10 @@ describe('index.json', () => {
 describe('kubarium.yaml', () => {
   const read = (text: string) => readWorkshop(folder({ 'kubarium.yaml': text }), undefined)
 
-  it('sets the preset, the order of the pages and a script', () => {
+  it('sets the preset, the order of the pages, a script and the language', () => {
     expect(read('# nothing').preset).toBe('minikube')
-    expect(read('preset: Kind\npages: [two.md, one.md]\nsetup: a.sh')).toMatchObject({
+    expect(read('preset: Kind\npages: [two.md, one.md]\nsetup: a.sh\nlanguage: no')).toMatchObject({
+      language: 'no',
       preset: 'kind',
       pages: [{ path: 'two.md' }, { path: 'one.md' }],
       setup: 'a.sh',
@@ -111,6 +112,7 @@ describe('kubarium.yaml', () => {
     ['- one.md', 'write fields'],
     ['page: one.md', '"page" is no field'],
     ['preset: k3d', '"k3d" is no preset'],
+    ['language: Spanish', 'must be a code'],
     ['pages: []', 'must be a list of files'],
     ['pages: [three.md]', "pages[0] is three.md, which doesn't exist"],
     ['setup: ../a.sh', 'outside the folder'],

@@ -14,6 +14,7 @@ interface Settings {
   readonly preset?: string | undefined
   readonly pages?: readonly string[] | undefined
   readonly setup?: string | undefined
+  readonly language?: string | undefined
 }
 
 /** Reads one of `findScenarios`, or without one the folder's Markdown. Throws an `OpenError`. */
@@ -22,26 +23,29 @@ export function readWorkshop(source: WorkshopFiles, scenario: string | undefined
     .flatMap((directory) => ['yaml', 'yml'].map((end) => joinPath(directory, `kubarium.${end}`)))
     .map((path) => findFile(source, path))
     .find(Boolean)
-  const { preset, pages, setup }: Settings = file ? readSettings(source, file) : {}
+  const { preset, pages, setup, language }: Settings = file ? readSettings(source, file) : {}
   const workshop =
     scenario === undefined ? readCourse(source, pages) : readScenario(source, scenario)
   const isOtherPreset = preset !== undefined && preset !== workshop.preset
-  return { ...workshop, setup, ...(isOtherPreset && { preset, workers: undefined }) }
+  return { ...workshop, setup, language, ...(isOtherPreset && { preset, workers: undefined }) }
 }
 
 function readSettings(source: WorkshopFiles, file: string): Settings {
   const fail = (problem: string) => new OpenError(`In ${file}, ${problem}.`)
   const fields = parseYaml(file, readText(source, file)) ?? {}
   if (!isPlainObject(fields)) throw fail('write fields such as "preset: minikube"')
-  const { preset, pages, setup, ...others } = fields
+  const { preset, pages, setup, language, ...others } = fields
   const [unknown] = Object.keys(others)
-  if (unknown) throw fail(`"${unknown}" is no field. Use preset, pages or setup`)
+  if (unknown) throw fail(`"${unknown}" is no field. Use preset, pages, setup or language`)
   const id = presets.find((one) => one.id === String(preset).toLowerCase())?.id
   if (preset !== undefined && !id)
     throw fail(`"${preset}" is no preset. Use one of ${presets.map((one) => one.id).join(', ')}`)
   if (pages !== undefined && !(Array.isArray(pages) && pages.length > 0))
     throw fail('pages must be a list of files')
+  if (language !== undefined && !/^[a-z]{2,3}(-[a-z\d]{2,8})*$/i.test(String(language)))
+    throw fail('language must be a code such as "es" or "pt-BR"')
   return {
+    language: language?.toString(),
     preset: id,
     pages: pages?.map((path, index) =>
       requireFile(source, { file, field: `pages[${index}]` }, path),

@@ -17,6 +17,8 @@ export interface Workshop extends WorkshopFiles {
   readonly pages: readonly WorkshopPage[]
   /** The script of `kubarium.yaml`, which runs once in a new cluster. */
   readonly setup?: string | undefined
+  /** The text's BCP 47 tag, for screen readers. Undefined means English. */
+  readonly language?: string | undefined
   /** The directory of a Killercoda scenario's `index.json`. Undefined for a course in Markdown. */
   readonly scenario?: string | undefined
   readonly assets: readonly Asset[]

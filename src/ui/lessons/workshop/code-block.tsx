@@ -28,7 +28,7 @@ export function CodeBlock({ block }: { readonly block: Block }) {
     for (const command of commands) runCommand(presentOf(run), command)
   }
   return (
-    <div className="lesson-block workshop-block" translate="no">
+    <div className="lesson-block workshop-block" translate="no" lang="en">
       {file && <SaveAs name={file.name} text={text} />}
       {parts.length === 0 && (
         <div className="flex items-start">
@@ -112,7 +112,7 @@ export function InlineCommand({ block }: { readonly block: Block }) {
   const [command] = commandsOf([block])
   if (!command) return <InlineCode text={block.text} />
   return (
-    <span data-testid="workshop-command">
+    <span data-testid="workshop-command" lang="en">
       <InlineCode text={command.text} /> <RunButton command={command} />
       <CommandNotes command={command} />
       <StandIns images={standInsOf(reading, block)} />

@@ -147,7 +147,7 @@ function Reader({ run, workshop, page, isHidden }: ReaderProps) {
         {page === 0 && workshop.warnings.length > 0 && (
           <Warning>{workshop.warnings.join('\n')}</Warning>
         )}
-        <div className="lesson-text workshop-text">
+        <div className="lesson-text workshop-text" lang={workshop.language}>
           {!hasHeading && <h2>{title}</h2>}
           {text}
         </div>
