@@ -30,6 +30,7 @@ const SWITCHES = [
   },
   { name: 'vimKeys', label: 'Vim keys', hint: 'The editor works like Vim' },
   { name: 'singleKeys', label: 'Single-key shortcuts', hint: 'Such as Space to pause' },
+  { name: 'keepsNotices', label: 'Keep notices', hint: "They don't disappear after some seconds" },
   { name: 'timelineOpen', label: 'Timeline', hint: 'The marks beside the clock' },
   { name: 'feedOpen', label: 'Events', hint: 'The list above the narrator (e)' },
   { name: 'showSystem', label: 'System objects', hint: 'Pods and Services of the control plane' },

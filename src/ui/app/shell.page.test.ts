@@ -2,6 +2,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { web } from '../../testing/page/manifests'
 import { renderPage } from '../../testing/page/page'
+import { noticeStore } from '../session/view/ui-state'
 
 const spec = { masters: 1, workers: 2 }
 const html = document.documentElement
@@ -52,6 +53,14 @@ it('keeps settings across a reload, until the user clears them', async () => {
   await page.reload()
   expect(panels()).toEqual(['tables'])
   expect(html.dataset.theme).toBe('dark')
+
+  await page.act(page.get('page-menu-toggle'), 'Settings…')
+  await page.click(page.within('settings').role('switch', /^Keep notices/))
+  const notice = { id: 0, text: 'Long ago.', tone: 'plain', atMs: -60_000 } as const
+  noticeStore(page.session.page).setState({ notice })
+  await page.press('{Escape}')
+  await page.click(page.role('button', 'Hide: Long ago.'))
+  expect(page.text('notice')).toBe('')
 
   await page.act(page.get('page-menu-toggle'), 'Settings…')
   await page.click(page.within('settings').role('button', /Clear saved data/))

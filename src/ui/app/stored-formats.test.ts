@@ -75,6 +75,11 @@ it('remembers that Auto is off', () => {
   expect(viewStore(pageFixture()).getState().isAuto).toBe(false)
 })
 
+it('remembers that notices are kept', () => {
+  loadLocalStorageOf('notices')
+  expect(viewStore(pageFixture()).getState().keepsNotices).toBe(true)
+})
+
 it('remembers that single-key shortcuts are off', () => {
   loadLocalStorageOf('a2a8771b')
   expect(viewStore(pageFixture()).getState().singleKeys).toBe(false)

@@ -31,6 +31,8 @@ const SAVED = {
   vimKeys: setting(false),
   /** Whether a printable key without Ctrl or Cmd can be a shortcut (WCAG 2.1.4). */
   singleKeys: setting(true),
+  /** Whether a notice stays until the user hides it (WCAG 2.2.1). */
+  keepsNotices: setting(false),
   theme: setting<'system' | 'light' | 'dark'>('system'),
   arrangement: setting('machines'),
   minimap: setting(true),
@@ -119,6 +121,7 @@ const OUTSIDE_CLASS: readonly (keyof Table)[] = [
   'announces',
   'vimKeys',
   'singleKeys',
+  'keepsNotices',
 ]
 
 /** The name of the IndexedDB database, and the first part of each key in `localStorage`. */

@@ -4,6 +4,7 @@ import { Button } from '../base/controls/button'
 import { supports } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
 import { type Notice, noticeStore } from '../session/view/ui-state'
+import { viewStore } from '../session/view/view-settings'
 import { useHasLaterAction } from '../session/work/latest-action'
 import { isAccessDenied } from './access/forbidden-help'
 import { goBackBefore } from './go-back'
@@ -26,14 +27,16 @@ export function useShownNotice(): Notice | undefined {
   const durationMs =
     notice?.action || isAccessDenied(notice?.text ?? '') ? SHOWN_WITH_BUTTON_MS : SHOWN_MS
   const endMs = notice ? notice.atMs + durationMs : 0
+  const isKept = viewStore.use((state) => state.keepsNotices)
   useEffect(() => {
-    if (!notice) return
+    if (!notice || isKept) return
     const hide = () =>
       noticeStore(page).setState((now) => (now.notice === notice ? { notice: undefined } : now))
     const timer = setTimeout(hide, endMs - performance.now())
     return () => clearTimeout(timer)
-  }, [notice, endMs])
-  return endMs > performance.now() && (notice?.sessionId ?? id) === id ? notice : undefined
+  }, [notice, endMs, isKept])
+  const isCurrent = isKept || endMs > performance.now()
+  return isCurrent && (notice?.sessionId ?? id) === id ? notice : undefined
 }
 
 interface NoticeProps {

@@ -7,7 +7,8 @@ import { isAccessDenied } from '../commands/access/forbidden-help'
 import { setDialog } from '../commands/dialog-state'
 import { useSession } from '../session/owners/contexts'
 import { Offer, offersStore } from '../session/view/offer'
-import type { Notice } from '../session/view/ui-state'
+import { type Notice, noticeStore } from '../session/view/ui-state'
+import { viewStore } from '../session/view/view-settings'
 import { applyFailureStore } from '../session/work/apply-failure'
 import { useHasLaterAction } from '../session/work/latest-action'
 
@@ -17,7 +18,19 @@ export function NoticeOffer({ notice }: { readonly notice: Notice }) {
   const { page } = useSession()
   const explain = () => setDialog(page, { kind: 'forbidden', message: text })
   const action = isAccessDenied(text) ? { label: 'Show missing rule', run: explain } : notice.action
-  return <Offer id="notice" rank="reply" tone={tone} text={text} action={action} isSilent />
+  const hide = () => noticeStore(page).setState({ notice: undefined })
+  const onClose = viewStore.use((state) => state.keepsNotices) ? hide : undefined
+  return (
+    <Offer
+      id="notice"
+      rank="reply"
+      tone={tone}
+      text={text}
+      action={action}
+      onClose={onClose}
+      isSilent
+    />
+  )
 }
 
 /** The editor announces the failure, together with its first error. */

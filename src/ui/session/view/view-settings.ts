@@ -13,6 +13,7 @@ const NAMES = [
   'lineNotes',
   'vimKeys',
   'singleKeys',
+  'keepsNotices',
 ] as const
 
 type ViewValues = Pick<Settings, (typeof NAMES)[number] | 'editorOpen'>
