@@ -14,6 +14,11 @@ const { api }: CompatData = createRequire(import.meta.url)('@mdn/browser-compat-
 /** The uses that have a fallback, as `NAME FILE`. */
 const exceptions = [
   'AbortSignal.any src/ui/base/any-signal.ts',
+  'showOpenFilePicker src/ui/app/class/record/backup-note.tsx',
+  '.requestPermission src/ui/app/class/record/backup-note.tsx',
+  '.requestPermission src/ui/app/class/record/record-backup.ts',
+  '.queryPermission src/ui/app/class/record/record-backup.ts',
+  '.createWritable src/ui/app/class/record/record-backup.ts',
   'setImmediate src/hosts/engine/macrotasks.ts',
 ]
 
@@ -70,7 +75,7 @@ it('the page calls no Web API that one of the oldest supported browsers lacks', 
     )
     .filter((file) => /(?<!\.test)\.tsx?$/.test(file))
     .flatMap((file) => find(read(file)).map((name) => `${name} ${file}`))
-  expect(uses).toEqual(exceptions)
+  expect(uses.sort()).toEqual(exceptions.toSorted())
 })
 
 it.each(['README.md', 'src/tools/page-guard.js'])('%s names the oldest browsers', (file) => {

@@ -19,6 +19,7 @@ const allowed = {
   'transfer/remedies/inputs.ts': 'an imported constant',
   'ui/app/offline/versions.ts': '`caches.match` takes a URL',
   'ui/editor/edits/correction.ts': 'an escaped word, which repeats nothing',
+  'ui/manual/main.ts': "MiniSearch's `search` takes words",
   'what-if/databases.ts': 'fixed names of settings',
   'what-if/trials/data/scripts.ts': 'fixed names of variables',
 }

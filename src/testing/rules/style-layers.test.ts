@@ -10,6 +10,8 @@ const read = (file: string): string => fs.readFileSync(path.resolve(ui, file), '
 
 /** Monaco's scripts import its own styles without a layer, so only such a rule can override them. */
 const UNLAYERED = path.join('editor', 'monaco', 'monaco.css')
+/** It must override utilities such as `outline-none`. */
+const FORCED_COLORS = path.join('base', 'theme', 'forced-colors.css')
 const LAYERED = [
   /^@layer (base|components|components\.shared) \{$/,
   /^@import "[^"]+" layer\(base\);$/,
@@ -28,7 +30,7 @@ it('has every style rule in a layer below the utilities', () => {
     .filter((file) =>
       topLevelLines(read(file)).some((line) => !LAYERED.some((form) => form.test(line))),
     )
-  expect(unlayered).toEqual([UNLAYERED])
+  expect(unlayered.sort()).toEqual([FORCED_COLORS, UNLAYERED])
 })
 
 it("imports a library's styles from a style sheet, because a script can't name a layer", () => {
