@@ -2,7 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Driver } from '../src/testing/browsers/driver'
 
-const TIMEOUT_MS = 120_000
+/** It only ends a wait that hangs. On a busy computer, WebKit needs 90 s to skip to an eviction. */
+const TIMEOUT_MS = 240_000
 const POLL_MS = 150
 
 /** A CSS selector, optionally with a text that the element must contain. */
