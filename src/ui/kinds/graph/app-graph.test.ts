@@ -216,6 +216,20 @@ describe('drafts', () => {
     expect(ends([user], { drafts: [{ object: token }] })).toEqual(['token, Not applied'])
   })
 
+  it('leave no loose end that the running Apply is about to connect', () => {
+    const problems = (live: KubeObject, awaited: KubeObject, incoming: readonly KubeObject[]) => {
+      const { edges } = appGraph([live], {
+        drafts: [{ object: live }, { object: awaited }],
+        incoming,
+      })
+      return edges.map(({ problem }) => problem?.brief ?? 'whole')
+    }
+    expect(problems(user, token, [user, token])).toEqual(['whole'])
+    expect(problems(user, token, [user])).toEqual(['Not applied'])
+    expect(problems(user, service, [user, service])).toContain('No such Secret')
+    expect(problems(service, web, [web])).toEqual(['whole'])
+  })
+
   it("don't blame a selector for a workload that isn't applied, unless it was edited", () => {
     const drafts = [{ object: service }, { object: web }]
     expect(ends([service], { drafts })[0]).toBe('app=web, Deployment not applied')

@@ -24,6 +24,8 @@ import { isUserObject } from './user-objects'
 
 export interface GraphOptions {
   readonly drafts?: readonly Draft[]
+  /** The objects of a running Apply. A reference that waits for one of them isn't broken. */
+  readonly incoming?: readonly KubeObject[]
   /** Whether to add the cluster's own workloads and Services, with what they refer to. */
   readonly showSystem?: boolean
   /** The IDs of objects that get a node even if they belong to the system. */
@@ -58,6 +60,15 @@ export function appGraph(objects: readonly KubeObject[], options: GraphOptions =
   const operated = new Set(custom.map(({ namespace }) => namespace))
   const plannedLinks =
     planned === live ? liveLinks : resolve({ index: planned, shown, operated, isLoaded }, options)
+  if (options.incoming?.length) {
+    const remaining =
+      options.incoming.length === drafts.length
+        ? plannedLinks
+        : resolve({ index: plannedIndex(objects, options.incoming), shown, isLoaded }, options)
+    for (const [id, { absence }] of liveLinks) {
+      if (absence === 'missing' && !remaining.get(id)?.absence) liveLinks.delete(id)
+    }
+  }
 
   const ends: End[] = [
     ...entries.map((target) => ({ target })),
@@ -139,7 +150,7 @@ type LinksById = ReadonlyMap<string, Link>
 function resolve(
   scope: LinkScope,
   { hidesLooseEnds, searchCalls: search }: GraphOptions,
-): LinksById {
+): Map<string, Link> {
   const { index, shown } = scope
   const sources = [...shown].flatMap((id) => index.entries.get(id) ?? [])
   const found = sources.flatMap((source) => [

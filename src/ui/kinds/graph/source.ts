@@ -15,7 +15,7 @@ import { type Derived, derive, deriveAsIs } from '../../session/sources/derive'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 import { uiStore } from '../../session/view/ui-state'
 import { viewStore } from '../../session/view/view-settings'
-import { editorLinkOf } from '../../session/work/editor-link'
+import { editorLinkOf, incomingOf } from '../../session/work/editor-link'
 import { focusOf } from '../cluster/focus'
 import { offMachinesOf } from '../pod/off'
 import { appGraph, withCalls } from './app-graph'
@@ -94,6 +94,7 @@ export const graphOf = perSession((session): GraphSource => {
       objects,
       focused,
       drafts,
+      incomingOf(session),
       expired,
       searches,
       showSystem,
@@ -104,6 +105,7 @@ export const graphOf = perSession((session): GraphSource => {
     () =>
       appGraph(objects.get(), {
         drafts: drafts.get().filter(({ object }) => !expired.get().includes(idOf(object))),
+        incoming: incomingOf(session).get(),
         showSystem: showSystem.get(),
         focused: focused.get().all,
         hidesLooseEnds: hidesExplanations(spoilersOf(page)),
