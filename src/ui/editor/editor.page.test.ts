@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { withoutAddOns } from '../../lab/spec/spec'
 import { web } from '../../testing/page/manifests'
 import { renderPage } from '../../testing/page/page'
@@ -25,7 +25,11 @@ it('offers a failed Apply until its text changes, and quotes the line at fault',
   await page.act(page.pods()[0]!, 'Show details')
   const line = misspelled.split('\n').findIndex((text) => text.includes('ngnix')) + 1
   await page.shows(() => expect(page.text('manifest-quote')).toContain(`web.yaml, line ${line}`))
+  // The quote has its room while its line is still searched, so that no button moves later.
+  vi.spyOn(page.owner.features.editor!, 'findOrigin').mockReturnValue(new Promise(() => {}))
   select(page.owner, { kind: 'deployment', key: 'default/web' })
+  await page.shows(() => expect(page.get('manifest-quote')).toHaveProperty('disabled', true))
+  vi.mocked(page.owner.features.editor!.findOrigin).mockRestore()
   await page.shows(() => expect(page.text('verdict')).toMatch(/Image not found.*ngnix:1.27/))
   expect(page.get('verdict').className).toContain('tone-red')
 })

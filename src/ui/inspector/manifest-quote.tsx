@@ -19,19 +19,24 @@ export function ManifestQuote({ object }: { readonly object: KubeObject }) {
     imageProblems(objectOf(id).get() ?? object, unpulled)[0] ??
     edges.find(({ from, isDraft, problem }) => from === id && !isDraft && problem)?.problem
   const field = useField({ id, path: problem?.path ?? ['kind'] })
-  if (!field) return null
+  // The search is asynchronous, and its result must not move the buttons below during a click.
+  const reservesRoom = useValue(editorLinkOf(session).drafts).some(
+    (draft) => (draft.lines || draft.file) && idOf(draft.object) === id,
+  )
+  if (!field && !reservesRoom) return null
   return (
     <button
       type="button"
-      className="mb-3 block w-full rounded-lg border border-line px-3 py-1.5 text-left text-xs hover:bg-hover min-[1600px]:hidden"
+      className="mb-3 block w-full rounded-lg border border-line px-3 py-1.5 text-left text-xs hover:bg-hover disabled:invisible min-[1600px]:hidden"
       data-testid="manifest-quote"
-      onClick={field.show}
+      disabled={!field}
+      onClick={field?.show}
     >
       <span className="font-medium wrap-anywhere text-accent">
-        {field.file}, line {field.line}
+        {field?.file}, line {field?.line}
       </span>
       <code className="block overflow-hidden font-mono text-ellipsis whitespace-pre">
-        {field.text}
+        {field?.text ?? ' '}
       </code>
     </button>
   )
