@@ -1,10 +1,10 @@
-import { Check, TriangleAlert } from 'lucide-react'
+import { Check, Clock, TriangleAlert } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { Button } from '../../../base/controls/button'
 import { ManualLink } from '../../../base/controls/manual-link'
 import type { ClassRecord } from './class-record'
-import { BACKUP_PROBLEMS, backupOf, type RecordFileHandle, revisionOf } from './record-backup'
+import { BACKUP_PROBLEMS, backupOf, contentHashOf, type RecordFileHandle } from './record-backup'
 
 /**
  * Only Chromium has it, and not over plain HTTP. `showSaveFilePicker` would empty the chosen file, which
@@ -23,22 +23,23 @@ interface Props {
 export function BackupNote({ record, addFile, onError }: Props) {
   const backup = backupOf(record)
   const { saved, handle, problem } = useStore(backup.store)
-  const isCurrent = useStore(record.store, () => saved?.revision === revisionOf(record))
+  const isCurrent = useStore(record.store, () => saved?.revision === contentHashOf(record))
   const [isPersistent, setIsPersistent] = useState(false)
   useEffect(() => void navigator.storage?.persisted?.().then(setIsPersistent), [])
   const choose = async () => {
     const [chosen] = await showOpenFilePicker()
-    if (!(await addFile(await (await chosen.getFile()).text()))) return
+    const content = await chosen.getFile()
+    if (!(await addFile(await content.text()))) return
     // After a long merge, the browser needs another click to ask, so Resume saving appears.
     await chosen.requestPermission({ mode: 'readwrite' }).catch(() => {})
-    await backup.choose(chosen)
+    await backup.choose(chosen, content)
   }
   const toggle = () =>
     handle
-      ? backup.choose(undefined)
+      ? backup.stop()
       : choose().catch((error) => error.name === 'AbortError' || onError(error))
   const isSafe = !problem && (isCurrent || handle !== undefined)
-  const Icon = isSafe ? Check : TriangleAlert
+  const Icon = !isSafe ? TriangleAlert : isCurrent ? Check : Clock
   const savedAt =
     saved && new Date(saved.atMs).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' })
   return (
@@ -46,7 +47,7 @@ export function BackupNote({ record, addFile, onError }: Props) {
       className={`flex flex-wrap items-center gap-2 rounded-lg px-3 py-2 ${isSafe ? 'bg-hover' : 'bg-amber-soft'}`}
       data-testid="record-backup"
     >
-      <Icon size={16} aria-hidden className={isSafe ? 'text-green' : 'text-amber'} />
+      <Icon size={16} aria-hidden className={isSafe && isCurrent ? 'text-green' : 'text-amber'} />
       <div className="min-w-48 flex-1 wrap-anywhere">
         <p className="font-medium">
           {savedAt

@@ -11,7 +11,7 @@ export function BackupOffer({ classId }: { readonly classId: string }) {
   const action =
     problem === 'permission'
       ? { label: 'Resume saving', run: () => backup.resume() }
-      : { label: 'Stop saving', run: () => backup.choose(undefined) }
+      : { label: 'Stop saving', run: () => backup.stop() }
   return (
     <Offer id="backup" rank="aside" tone="warn" text={BACKUP_PROBLEMS[problem]} action={action} />
   )

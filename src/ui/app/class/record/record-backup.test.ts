@@ -2,11 +2,13 @@ import 'fake-indexeddb/auto'
 import { createStore, set } from 'idb-keyval'
 import { expect, it, vi } from 'vitest'
 import { ClassRecord } from './class-record'
-import { RecordBackup, type RecordFileHandle, revisionOf } from './record-backup'
+import { contentHashOf, RecordBackup, type RecordFileHandle } from './record-backup'
 
 vi.stubGlobal('navigator', {})
 
 const student = { kind: 'student', id: 'a', name: 'A', alias: 'Student 1', days: [] } as const
+
+const content = new Blob(['{}'])
 
 async function recordOf(classId: string): Promise<ClassRecord> {
   const record = new ClassRecord(classId)
@@ -21,9 +23,9 @@ it('reads what 0f4721bb stored, and detects a later change', async () => {
   const record = await recordOf('stored')
   const backup = new RecordBackup(record)
   await backup.sync()
-  expect(backup.store.getState().saved).toEqual({ ...saved, revision: revisionOf(record) })
+  expect(backup.store.getState().saved).toEqual({ ...saved, revision: contentHashOf(record) })
   await record.write([{ ...student, days: ['2027-01-02'] }])
-  expect(revisionOf(record)).not.toBe(saved.revision)
+  expect(contentHashOf(record)).not.toBe(saved.revision)
 })
 
 it('reports a failed write, and claims no save', async () => {
@@ -32,9 +34,21 @@ it('reports a failed write, and claims no save', async () => {
   const createWritable = vi.fn().mockRejectedValue(new Error('The disk is full'))
   const handle: RecordFileHandle = Object.create({
     queryPermission: async () => 'granted',
+    getFile: async () => content,
     createWritable,
   })
-  await backup.choose(handle)
+  await backup.choose(handle, content)
   expect(createWritable).toHaveBeenCalled()
-  expect(backup.store.getState()).toEqual({ handle, problem: 'failed' })
+  expect(backup.store.getState()).toEqual({ handle, written: { sizeBytes: 2 }, problem: 'failed' })
+})
+
+it("doesn't overwrite a file that changed between its merge and the first write", async () => {
+  const backup = new RecordBackup(await recordOf('changed'))
+  await backup.sync()
+  const handle: RecordFileHandle = Object.create({
+    queryPermission: async () => 'granted',
+    getFile: async () => new Blob([content, 'more']),
+  })
+  await backup.choose(handle, content)
+  expect(backup.store.getState().problem).toBe('changed')
 })

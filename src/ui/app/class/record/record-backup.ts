@@ -18,8 +18,8 @@ interface Stored {
   /** The latest download or write. */
   readonly saved?: { readonly atMs: number; readonly revision: number }
   readonly handle?: RecordFileHandle | undefined
-  /** The latest write to `handle`. */
-  readonly written?: { readonly revision: number; readonly sizeBytes: number } | undefined
+  /** The latest write to `handle`. Before the first, it has only the size of the chosen file. */
+  readonly written?: { readonly revision?: number; readonly sizeBytes: number } | undefined
 }
 
 /** Why the chosen file isn't current. */
@@ -35,7 +35,7 @@ interface BackupState extends Stored {
 }
 
 /** A hash of what the record's file would hold. Checks aren't in the file, so they don't change it. */
-export function revisionOf(record: ClassRecord): number {
+export function contentHashOf(record: ClassRecord): number {
   const lines = [...(record.store.getState().entries ?? [])].map(([key, entry]) =>
     entry.kind === 'result' ? key : JSON.stringify(entry),
   )
@@ -65,14 +65,18 @@ export class RecordBackup {
   }
 
   async download(): Promise<void> {
-    const saved = { atMs: Date.now(), revision: revisionOf(this.#record) }
+    const saved = { atMs: Date.now(), revision: contentHashOf(this.#record) }
     downloadText('kubarium-record.json', serializeRecord(await this.#record.toFile()))
     await this.sync({ saved })
   }
 
-  /** Keeps this file current from now on, or none. The caller adds its content to the record first. */
-  choose(handle: RecordFileHandle | undefined): Promise<void> {
-    return this.sync({ handle, written: undefined })
+  /** Keeps this file current from now on. The caller has added `content` to the record. */
+  choose(handle: RecordFileHandle, content: Blob): Promise<void> {
+    return this.sync({ handle, written: { sizeBytes: content.size } })
+  }
+
+  stop(): Promise<void> {
+    return this.sync({ handle: undefined, written: undefined })
   }
 
   /** Browsers ask for the permission only during a click or a key press. */
@@ -106,7 +110,7 @@ export class RecordBackup {
     // Tools that synchronize folders change a file's time, so the size decides.
     if (written && (await handle.getFile()).size !== written.sizeBytes)
       return { problem: 'changed' }
-    const revision = revisionOf(this.#record)
+    const revision = contentHashOf(this.#record)
     if (revision === written?.revision) return {}
     const content = new Blob([serializeRecord(await this.#record.toFile())])
     // The browser replaces the file only at `close`, so a failed write leaves the previous content.
