@@ -76,6 +76,7 @@ test('homework is opened from a link, handed in as a file, and verified in anoth
   const csv = await download(teacher, 'Export CSV')
   expect(csv).toContain(`"'=Student, ""A""","honest.json","yes",,3,3,0,1,1,1,`)
 
+  await expect(row('honest.json').getByRole('button').first()).toHaveText('Open step 1')
   await row('honest.json').getByRole('button', { name: 'Open step 1' }).click()
   await new Playground(teacher).expectReady('web-', 2)
   await teacher.getByTestId('task').getByRole('button', { name: 'Show results' }).click()

@@ -53,6 +53,9 @@ function Row({ row, isExam }: { readonly row: ResultRow; readonly isExam: boolea
   const page = usePage()
   const { name, fileName, status, reason, scores, notes, runs } = row
   const { Icon, color } = STATUS_MARKS[status]
+  const ordered = runs
+    .map(({ run, steps }) => ({ run, step: (steps.find(isEarned) ?? steps[0])?.step ?? 0 }))
+    .sort((a, b) => a.step - b.step)
   return (
     <tr className="border-t border-line" data-testid="result" data-verified={scores !== undefined}>
       <th scope="row" className={`${CELL} font-normal wrap-anywhere`}>
@@ -72,9 +75,8 @@ function Row({ row, isExam }: { readonly row: ResultRow; readonly isExam: boolea
       {scores && isExam && <AttemptCell attempt={scores.attempt} />}
       {scores && (
         <td className={`${CELL} space-y-1`}>
-          {runs.map(({ run, steps }, index) => {
-            const first = steps.find(isEarned) ?? steps[0]
-            const label = runs.length > 1 ? `Open step ${(first?.step ?? 0) + 1}` : 'Open'
+          {ordered.map(({ run, step }, index) => {
+            const label = runs.length > 1 ? `Open step ${step + 1}` : 'Open'
             return (
               <Button
                 key={index}
