@@ -3,7 +3,8 @@ import type { StageDirection, StageTarget } from '../../lab/lessons/stage-direct
 import type { Micros } from '../../sim/time'
 
 export type Inline =
-  | { readonly type: 'text' | 'code'; readonly text: string }
+  /** Only prose has the lesson's `language`. */
+  | { readonly type: 'text' | 'code'; readonly text: string; readonly language?: string }
   | { readonly type: 'strong' | 'emphasis'; readonly children: readonly Inline[] }
   /** `url` begins with `https://`, `http://` or `#lesson=`. Any other link is parsed as text. */
   | { readonly type: 'link'; readonly url: string; readonly children: readonly Inline[] }
@@ -134,6 +135,8 @@ export interface Variant {
 
 export interface Lesson {
   readonly title: string
+  /** A code such as `pt-BR`, for screen readers. Undefined means English. */
+  readonly language?: string | undefined
   /** Whether the title begins with "Fix it". */
   readonly isChallenge: boolean
   /** Undefined unless the title begins with "Exam" and `Time` follows. */

@@ -13,6 +13,7 @@ export interface ParseContext {
   readonly source: string
   /** The file's format version. */
   readonly version: number
+  readonly language?: string | undefined
   /** The URLs of reference-style links, by identifier. */
   readonly definitions: ReadonlyMap<string, string>
   readonly problems: Problem[]
@@ -30,10 +31,17 @@ export function normalizeSource(text: string): string {
   return text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
 }
 
+const frontMatter = /^---\n[\w-]+:.*\n(.+\n)*?---\n/
+const languageField = /^lang(?:uage)?: *(["']?)([a-z]{2,3}(?:-[a-z\d]{2,8})*)\1 *(?:#.*)?$/im
+
+/** Returns the language code in a file's front matter. Undefined if there is none. */
+export const languageOf = (source: string): string | undefined =>
+  languageField.exec(frontMatter.exec(source)?.[0] ?? '')?.[2]
+
 /** Parses Markdown. YAML front matter is ignored, without changing any node's position. */
 export function parseMarkdown(source: string): Root {
   const blank = (text: string): string => text.replace(/[^\n]/g, ' ')
-  return fromMarkdown(source.replace(/^---\n[\w-]+:.*\n(.+\n)*?---\n/, blank))
+  return fromMarkdown(source.replace(frontMatter, blank))
 }
 
 export const lineOf = (node: Nodes): number => node.position?.start.line ?? 1
@@ -72,8 +80,12 @@ function convertInline(node: PhrasingContent, context: ParseContext): Inline[] {
     }
     case 'break':
       return [{ type: 'text', text: ' ' }]
-    case 'text':
-      return [{ type: 'text', text: node.value.replaceAll('\n', ' ') }]
+    case 'text': {
+      const { language } = context
+      return [
+        { type: 'text', text: node.value.replaceAll('\n', ' '), ...(language && { language }) },
+      ]
+    }
     default:
       return isComment(node) ? [] : [{ type: 'text', text: sourceOf(node, context) }]
   }

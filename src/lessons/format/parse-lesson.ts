@@ -11,6 +11,7 @@ import {
 } from './limits'
 import {
   descendants,
+  languageOf,
   lineOf,
   normalizeSource,
   type ParseContext,
@@ -56,8 +57,8 @@ function parseSource(source: string, variant?: Variant): ParsedLesson {
     if (depth <= nestingMax) continue
     return { ok: false, problems: [{ line: lineOf(node), message: nestingMessage }] }
   }
-  const version = versionOf(source)
-  const context: ParseContext = { source, version, definitions, problems: [], warnings: [] }
+  const file = { source, version: versionOf(source), language: languageOf(source) }
+  const context: ParseContext = { ...file, definitions, problems: [], warnings: [] }
   const lesson = parseRoot(root, context, variant)
   if (lesson && context.problems.length === 0) return { ok: true, lesson }
   const problems = [...unspacedHeadings(source, root), ...context.problems, ...context.warnings]
@@ -129,6 +130,7 @@ function parseRoot(root: Root, context: ParseContext, variant?: Variant): Lesson
   const intro = toText(head.nodes, context)
   return {
     title: head.title,
+    language: context.language,
     isChallenge: /^fix\sit\b/i.test(head.title),
     exam,
     variant,

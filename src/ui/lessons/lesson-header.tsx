@@ -26,7 +26,9 @@ export function LessonHeader({ open }: { readonly open: OpenLesson }) {
           {menuText} <ChevronDown size={14} aria-hidden />
         </MenuButton>
       </div>
-      <h2 className="lesson-title">{lesson.title}</h2>
+      <h2 className="lesson-title" lang={lesson.language}>
+        {lesson.title}
+      </h2>
     </div>
   )
 }

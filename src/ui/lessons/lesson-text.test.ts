@@ -3,6 +3,8 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { parseMarkdown, toText } from '../../lessons/format/markdown'
 import { movesOf } from '../../lessons/format/moves'
+import { parseLesson } from '../../lessons/format/parse-lesson'
+import { withoutSolutions } from '../../lessons/format/without-solutions'
 import { LessonText, Listing } from './lesson-text'
 
 it('wraps a command between its words, and keeps flags and quoted words together', () => {
@@ -25,4 +27,18 @@ it('shows tables and details, whose commands are still played', () => {
   expect(renderToStaticMarkup(createElement(LessonText, { text }))).toMatch(
     /<th>A<\/th>.*b<\/code> &lt;i&gt;<\/td>.*Why\?<\/summary>.*ls.*<\/details><p>&lt;details&gt;/s,
   )
+})
+
+it.each([
+  ['language: es', '<p><span lang="es">Escribe </span><code'],
+  [
+    'title: Hola\r\nLang: "es-MX" # for screen readers',
+    '<p><span lang="es-MX">Escribe </span><code',
+  ],
+  ['language: python', '<p>Escribe <code'],
+])("marks the prose of a student's copy with the front matter %j", (fields, markup) => {
+  const source = `---\n${fields}\n---\n# Hola\nEscribe \`ls\`\n### Start: default\n## Uno\n### Do\n- Listo \`true\``
+  const parsed = parseLesson(withoutSolutions(source))
+  const text = parsed.ok ? parsed.lesson.intro : []
+  expect(renderToStaticMarkup(createElement(LessonText, { text }))).toContain(markup)
 })

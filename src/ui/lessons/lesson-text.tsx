@@ -170,6 +170,7 @@ interface InlineProps {
 
 function InlineView({ inline, isProse }: InlineProps): ReactNode {
   if ('text' in inline) {
+    if (inline.language) return <span lang={inline.language}>{inline.text}</span>
     if (inline.type !== 'code') return inline.text
     const code = <InlineCode text={inline.text} />
     return isProse ? <BrowserLink url={inline.text}>{code}</BrowserLink> : code

@@ -76,7 +76,9 @@ function Introduction({ open }: Props) {
     return (
       <details className="lesson-introduction">
         <summary>
-          <h3 className="inline font-semibold">{step.title}</h3>
+          <h3 className="inline font-semibold" lang={lesson.language}>
+            {step.title}
+          </h3>
         </summary>
         <div className="lesson-section mt-2">
           {before}
@@ -88,7 +90,11 @@ function Introduction({ open }: Props) {
   return (
     <Revealed label={`${lesson.title}, step ${status.step + 1}`}>
       {before}
-      {lesson.steps.length > 1 && <h3 className="font-semibold">{step.title}</h3>}
+      {lesson.steps.length > 1 && (
+        <h3 className="font-semibold" lang={lesson.language}>
+          {step.title}
+        </h3>
+      )}
       {after}
     </Revealed>
   )

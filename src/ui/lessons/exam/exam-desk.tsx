@@ -35,7 +35,9 @@ export function ExamDesk({ open, sitting, terminal, editor }: SittingProps & Exa
   return (
     <>
       <header className="enlarged flex min-h-11 shrink-0 items-center gap-3 border-b border-line bg-surface px-4">
-        <h1 className="flex-1 truncate text-[15px] font-semibold">{lesson.title}</h1>
+        <h1 className="flex-1 truncate text-[15px] font-semibold" lang={lesson.language}>
+          {lesson.title}
+        </h1>
         <NoticeText isHidden={false} />
         {sitting.isTimed ? <TimeLeft open={open} sitting={sitting} /> : <p>Untimed</p>}
         <Button onClick={() => confirmFinish(open, sitting)}>Finish…</Button>

@@ -23,7 +23,9 @@ export function ExamRules({ open }: { readonly open: OpenLesson }) {
   const points = steps.reduce((sum, task) => sum + pointsOf(task), 0)
   return (
     <Revealed label="Exam rules" className="gap-3 p-4">
-      <h1 className="text-xl font-semibold">{title}</h1>
+      <h1 className="text-xl font-semibold" lang={open.lesson.language}>
+        {title}
+      </h1>
       <p className="-mt-2 text-muted">
         {formatCount(steps.length, 'task')} · {formatCount(points, 'point')} ·{' '}
         {durationText(exam!.duration)}

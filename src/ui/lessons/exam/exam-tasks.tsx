@@ -67,7 +67,7 @@ export function ExamTasks({ open, sitting, focusInput }: Props) {
           Task {current + 1} of {steps.length} · {formatCount(pointsOf(task), 'point')}
         </p>
         <h2 className="lesson-title">
-          {current + 1}. {task.title}
+          {current + 1}. <span lang={open.lesson.language}>{task.title}</span>
         </h2>
         <div id="exam-task" className="contents">
           <LessonText text={[...task.intro, ...task.instructions]} />
