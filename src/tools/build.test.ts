@@ -45,3 +45,8 @@ it('rebuilds the manual for its code, and for each file that it shows', () => {
   const sources = new Set(sourcesOf('manual'))
   expect(used.filter((name) => !sources.has(name) && files.includes(name))).toEqual([])
 })
+
+it("lets the manual's reader hide an animation", () => {
+  const { pages } = readManual(() => Buffer.from('![Moves](a.gif)\n\n![Still](b.png)'))
+  expect(pages[0]?.html).toMatch(/^<details open><summary>.*a\.gif.*<\/details>\n<p><img/)
+})

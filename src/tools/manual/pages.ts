@@ -1,7 +1,7 @@
 // Converts the Markdown files that the docs' index leads to into the pages of the manual.
 import { posix as path } from 'node:path'
 import Slugger from 'github-slugger'
-import type { Root as HtmlRoot } from 'hast'
+import type { Element, ElementContent, Root as HtmlRoot } from 'hast'
 import { toHtml } from 'hast-util-to-html'
 import type { Root } from 'mdast'
 import { fromMarkdown } from 'mdast-util-from-markdown'
@@ -51,6 +51,17 @@ function parse(file: string, text: string): Root {
   return { type: 'root', children: [...children, { type: 'code', value: text }] }
 }
 
+const isAnimation = (node: ElementContent): boolean =>
+  node.type === 'element' && String(node.properties.src).endsWith('.gif')
+
+/** A GIF can't be paused, so the reader must be able to hide it (WCAG 2.2.2). */
+function makeCollapsible(paragraph: Element): void {
+  const children = [{ type: 'text', value: 'Show or hide the animation' } as const]
+  paragraph.children.unshift({ type: 'element', tagName: 'summary', properties: {}, children })
+  paragraph.tagName = 'details'
+  paragraph.properties.open = true
+}
+
 /** Adds the files that the page links to or shows to `files`. */
 function convert(file: string, text: string, files: Set<string>): ManualPage {
   const [url, tree, slugger] = [urlOf(file), parse(file, text), new Slugger()]
@@ -75,7 +86,9 @@ function convert(file: string, text: string, files: Set<string>): ManualPage {
     }
   })
   const html = toHast(tree) as HtmlRoot
-  visit(html, 'element', ({ tagName, properties }) => {
+  visit(html, 'element', (element) => {
+    const { tagName, properties, children } = element
+    if (tagName === 'p' && children.some(isAnimation)) makeCollapsible(element)
     // These scroll sideways, which needs the focus.
     if (tagName === 'pre' || tagName === 'table') properties.tabIndex = 0
     if (tagName === 'code') properties.translate = 'no'
