@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { axeViolations } from './axe'
+import { axeViolations, lowestWireContrast } from './axe'
 import { choose, Playground, small } from './page'
 
 interface AuditOptions {
@@ -70,6 +70,7 @@ test.describe('axe finds no violations in the light and dark themes', () => {
     await playground.deploy(2)
 
     await test.step('on the page, its panels and the inspector', async () => {
+      expect(await lowestWireContrast(page)).toBeGreaterThanOrEqual(3)
       await auditor.audit('the page with all panels', auditor.press('e'), '[data-testid="feed"]', {
         closeKey: 'e',
         wholePage: true,
@@ -212,5 +213,12 @@ test('the page works with a screen reader, with forced colors, and at 400 % zoom
     await screen.scrollIntoViewIfNeeded()
     await expect(screen).toBeInViewport({ ratio: 0.99 })
     expect((await page.getByTestId('graph').boundingBox())?.height).toBeGreaterThan(150)
+  })
+
+  await test.step('the tree wraps its rows', async () => {
+    await button('Machines').press('t')
+    const tree = page.getByTestId('tree')
+    await expect(tree).toContainText('Control plane')
+    await expect.poll(() => tree.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0)
   })
 })

@@ -39,7 +39,11 @@ export const ClusterTree = memo(function ClusterTree({
       className="flex min-h-0 flex-1 flex-col"
       onContextMenu={(event) => openContextMenu(page, event, (id) => byId.get(id)?.subject)}
     >
-      <Virtualizer layout={ListLayout} layoutOptions={{ rowHeight: ROW_HEIGHT }}>
+      <Virtualizer
+        shouldObserveItemSize
+        layout={ListLayout}
+        layoutOptions={{ estimatedRowHeight: ROW_HEIGHT, padding: 6 }}
+      >
         <Tree
           aria-label="The cluster as a tree"
           items={branches}
@@ -91,13 +95,13 @@ function renderBranch(page: Page, branch: Branch) {
             ) : (
               <span className="size-5 shrink-0" />
             )}
-            <span className={subject ? 'shrink-0 font-medium' : 'shrink-0 font-semibold'}>
-              {title}
-            </span>
-            {marks.map((mark) => (
-              <MarkChip key={mark.word} mark={mark} />
-            ))}
-            <span className="min-w-0 truncate text-[13px] text-muted">{detail}</span>
+            <div className="flex min-w-0 flex-wrap items-center gap-x-2 py-1 wrap-anywhere">
+              <span className={subject ? 'font-medium' : 'font-semibold'}>{title}</span>
+              {marks.map((mark) => (
+                <MarkChip key={mark.word} mark={mark} />
+              ))}
+              <span className="text-[13px] text-muted">{detail}</span>
+            </div>
             {subject && (
               <Button
                 className="tables-more ml-auto"
@@ -126,5 +130,5 @@ function placeholderChildren(id: string): readonly Branch[] {
 }
 
 function indent(level: number) {
-  return { paddingLeft: (level - 1) * 20 }
+  return { paddingLeft: `calc(${level - 1} * min(20px, 3vw))` }
 }
