@@ -230,6 +230,12 @@ describe('drafts', () => {
     expect(problems(service, web, [web])).toEqual(['whole'])
   })
 
+  it('keep a loose end that an edit removes until that edit is stored', () => {
+    expect(ends([user], { drafts: [{ object: web }], incoming: [web] })).toEqual([
+      'token, No such Secret',
+    ])
+  })
+
   it("don't blame a selector for a workload that isn't applied, unless it was edited", () => {
     const drafts = [{ object: service }, { object: web }]
     expect(ends([service], { drafts })[0]).toBe('app=web, Deployment not applied')

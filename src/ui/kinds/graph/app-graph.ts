@@ -65,8 +65,10 @@ export function appGraph(objects: readonly KubeObject[], options: GraphOptions =
       options.incoming.length === drafts.length
         ? plannedLinks
         : resolve({ index: plannedIndex(objects, options.incoming), shown, isLoaded }, options)
-    for (const [id, { absence }] of liveLinks) {
-      if (absence === 'missing' && !remaining.get(id)?.absence) liveLinks.delete(id)
+    for (const [id, { absence, target }] of liveLinks) {
+      // A selector's link gets another ID once it matches a workload.
+      const connects = remaining.has(id) ? !remaining.get(id)?.absence : target.type === ''
+      if (absence === 'missing' && connects) liveLinks.delete(id)
     }
   }
 
