@@ -37,18 +37,28 @@ async function check(...args: string[]): Promise<string> {
   return output
 }
 
+it('checks the results in a folder', async () => {
+  fs.mkdirSync(path.join(directory, 'results'))
+  fs.copyFileSync(path.join(directory, 'good.json'), path.join(directory, 'results/ada.json'))
+  const output = await check(sampleLessonPath, 'results')
+  expect(output).toContain(`verified: ${path.join('results', 'ada.json')}`)
+  expect(process.exitCode).toBeUndefined()
+})
+
+it.skipIf(process.platform === 'win32')('reads no device', async () => {
+  expect(await check(sampleLessonPath, '/dev/zero')).toContain("It isn't a regular file.")
+})
+
 it('reports every file, prints names as text, and exits with 1 if one is not verified', async () => {
   write('cut.json', '{"kubarium": "res')
   write('huge.json', '')
   fs.truncateSync(path.join(directory, 'huge.json'), RESULT_BYTES_MAX + 1)
-  const output = await check(sampleLessonPath, 'cut.json', 'huge.json', '.', 'no.json', 'good.json')
+  const output = await check(sampleLessonPath, 'cut.json', 'huge.json', 'no.json', 'g*.json')
   expect(output.split('\n')).toEqual([
     'not verified: cut.json',
     "  The file isn't JSON, or a part of it is missing.",
     'not verified: huge.json',
     '  The file is larger than 16 MB.',
-    'not verified: .',
-    "  It isn't a regular file.",
     'not verified: no.json',
     "  The file doesn't exist.",
     'verified: good.json, "=A1\\u001b[2J\\nverified"',

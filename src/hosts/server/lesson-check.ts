@@ -21,6 +21,7 @@ import { Engine } from '../engine/engine'
 import { CommandError, parseArguments, UsageError } from './command-line'
 import { readDescriptions } from './descriptions'
 import { formatProblem, printable, readLesson, showProgress } from './lesson-files'
+import { listFiles } from './path-arguments'
 import { readTextFile } from './text-file'
 import { thisBuild } from './this-build'
 
@@ -90,8 +91,8 @@ function formatRow({
 /** Runs `kubarium lesson check`: verifies results by replay. Exits with 1 if any isn't verified. */
 export async function checkResultFiles(args: readonly string[], cwd: string): Promise<void> {
   const { values, positionals } = parseArguments(args, { csv: { type: 'boolean' } })
-  const [lessonName, ...files] = positionals
-  if (lessonName === undefined || files.length === 0) {
+  const [lessonName, ...paths] = positionals
+  if (lessonName === undefined || paths.length === 0) {
     throw new UsageError('lesson check takes a lesson and at least one result')
   }
   const parsed = parseLesson((await readLesson(lessonName, cwd)).text)
@@ -100,6 +101,7 @@ export async function checkResultFiles(args: readonly string[], cwd: string): Pr
     throw new CommandError(lines.join('\n'))
   }
   const { lesson } = parsed
+  const files = listFiles(paths, cwd, { name: /\.json$/i, description: 'results (.json)' })
   const verifier = { lesson, engineVersion: thisBuild().engine, startEngine }
   readDescriptions()
   const checked: CheckedFile[] = []

@@ -25,7 +25,7 @@ export function readLessonFile(file: string, cwd: string): string {
     const { code, message } = error as NodeJS.ErrnoException
     return fail(code === 'ENOENT' ? 'no such file' : message)
   }
-  if (stats.isDirectory()) fail('it is a directory; name its files, such as lessons/*.md')
+  if (stats.isDirectory()) fail('it is a folder; name one lesson in it')
   if (stats.size > lessonBytesMax) fail(`a lesson has at most ${lessonLengthMax} characters`)
   const decoded = decodeText(fs.readFileSync(resolved))
   if ('reason' in decoded) return fail(decoded.reason)

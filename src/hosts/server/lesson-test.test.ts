@@ -17,7 +17,8 @@ it.each([
   [['tset'], 'no command "lesson tset"'],
   [['test'], 'at least one file'],
   [['test', 'missing.md'], 'cannot read "missing.md": no such file'],
-  [['test', '.'], 'it is a directory'],
+  [['test', '.'], 'the folder "." has no lessons'],
+  [['check', '.', 'a.json'], 'it is a folder'],
   [['test', 'a.md', '--seeds', '0'], '--seeds must be a whole number'],
   [['test', 'a.md', '--pause', '3'], '--pause must be a duration'],
   [['test', 'a.md', '--learner', '--quick'], 'leave out --quick'],
@@ -31,7 +32,7 @@ it.each([
 it('prints each problem with its file and line, without control characters', async () => {
   const log = vi.spyOn(console, 'log').mockImplementation(() => {})
   fs.writeFileSync(path.join(directory, 'a.md'), '# T\n### Start: single\n### \x1b[1mBold\n')
-  await lessonCommand(['test', 'a.md'], directory)
+  await lessonCommand(['test', '.'], directory)
   expect(log.mock.calls.flat()).toEqual([
     expect.stringMatching(/^a\.md:1: The lesson has no steps/),
     expect.stringMatching(/^a\.md:3: Unknown section " \[1mBold"/),

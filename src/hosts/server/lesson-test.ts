@@ -8,7 +8,9 @@ import { type FlagValues, parseArguments, parseIntegerFlag, UsageError } from '.
 import { readDescriptions } from './descriptions'
 import { playAsLearner } from './learner-plays'
 import { formatProblem, printable, readLessonFile, showProgress } from './lesson-files'
+import { listFiles } from './path-arguments'
 
+const lessonFiles = { name: /^(?!readme\.).*\.md$/i, description: 'lessons (.md)' }
 const seedsMax = 100
 const pauseMax = minutes(60)
 
@@ -58,12 +60,13 @@ function reportEvent(file: string, event: BotEvent, isVerbose: boolean): void {
 
 /** Runs `kubarium lesson test`: the bot plays each file. Exits with 1 if any has a problem. */
 export async function testLessonFiles(args: readonly string[], cwd: string): Promise<void> {
-  const { values, positionals: files } = parseArguments(args, testFlags)
-  if (files.length === 0) throw new UsageError('lesson test takes at least one file')
+  const { values, positionals } = parseArguments(args, testFlags)
+  if (positionals.length === 0) throw new UsageError('lesson test takes at least one file')
   if (values.learner && values.quick)
     throw new UsageError('--learner plays no mistakes, so leave out --quick')
   const seeds = parseSeeds(values)
   const pause = parsePause(String(values.pause))
+  const files = listFiles(positionals, cwd, lessonFiles)
   const lessons = files.map((file) => ({ file, text: readLessonFile(file, cwd) }))
   readDescriptions()
   for (const { file, text } of lessons) {

@@ -11,6 +11,7 @@ import type { AppFiles, Installation, NoReport } from '../../../what-if/trial'
 import { clusterFlags, specFromFlags } from '../cluster-flags'
 import { parseArguments, UsageError } from '../command-line'
 import { printable, showProgress } from '../lesson-files'
+import { expandWildcards } from '../path-arguments'
 import { reportJson } from './json'
 import { readApp } from './read-app'
 
@@ -51,7 +52,7 @@ export async function whatIfCommand(
   let pool: Pool | undefined
   let result: Report | NoReport
   try {
-    const { leftOut, ...app } = readApp(positionals, cwd, {
+    const { leftOut, ...app } = readApp(expandWildcards(positionals, cwd), cwd, {
       set: values.set as readonly string[] | undefined,
       values: values.values as readonly string[] | undefined,
       onNote: (note) => notes.push(note),

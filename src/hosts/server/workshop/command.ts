@@ -16,6 +16,7 @@ import { parseArguments, UsageError } from '../command-line'
 import { downloadFlags, parseDownloadPolicy } from '../download/flags'
 import { nodeDownloader } from '../download/node-downloader'
 import { printable, showProgress } from '../lesson-files'
+import { expandWildcards } from '../path-arguments'
 import { readError } from '../what-if/list-source'
 import { readPath } from './read-path'
 
@@ -38,7 +39,7 @@ export async function workshopCommand(args: readonly string[], cwd: string): Pro
     unreadCount += 1
     return []
   }
-  for (const arg of paths) {
+  for (const arg of expandWildcards(paths, cwd)) {
     for (const read of await findWorkshops(path.resolve(cwd, arg)).catch((error) =>
       reportUnread(arg, error),
     )) {
