@@ -13,7 +13,7 @@ if (process.argv.length > 2) {
 const { npm_command: command = '', INIT_CWD: initialDirectory = root } = process.env
 const isInstallInClone =
   ['ci', 'install', 'install-test', 'install-ci-test'].includes(command) &&
-  fs.realpathSync(initialDirectory) === fs.realpathSync(root)
+  fs.realpathSync.native(initialDirectory) === fs.realpathSync.native(root)
 if (!isInstallInClone) {
   await ensureDependencies()
   await ensureAllBuilt()

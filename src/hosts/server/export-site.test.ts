@@ -17,7 +17,9 @@ function write(name: string, content: string): void {
 }
 
 function build(version: string): void {
-  fs.rmSync(inRoot('dist'), { recursive: true, force: true })
+  const assets = inRoot('dist/assets')
+  for (const name of fs.existsSync(assets) ? fs.readdirSync(assets) : [])
+    fs.unlinkSync(path.join(assets, name))
   write('dist/index.html', `page ${version}`)
   write(`dist/assets/${version}.js`, `script ${version}`)
 }
@@ -66,6 +68,15 @@ it("explains why it can't export to a directory", () => {
   write('notes.txt', 'mine')
   expect(() => exportTo('notes.txt')).toThrow('a file is in the place of a directory')
   expect(() => exportTo('dist/site')).toThrow('the next build or update erases it')
+})
+
+it("doesn't export into the build by another of its paths", () => {
+  // Windows needs no privilege for a junction. Wine creates none.
+  fs.symlinkSync(inRoot('dist'), inRoot('link'), 'junction')
+  const aliases = ['link', 'DIST'].filter((name) => fs.existsSync(inRoot(name)))
+  expect(aliases).not.toEqual([])
+  for (const alias of aliases) expect(() => exportTo(`${alias}/a/b`)).toThrow('erases it')
+  expect(exportTo('dist-2')).toBe(2)
 })
 
 it.each([
@@ -139,7 +150,9 @@ it('adds a workshop, without Git or the target of a link that leaves its folder'
   write('dist/index.html', '<head></head>')
   for (const name of ['My course/README.md', 'My course/.git/config', 'private.txt'])
     write(name, '# A')
-  fs.symlinkSync(inRoot('private.txt'), inRoot('My course/notes.txt'))
+  // Windows allows a link to a file only in Developer Mode.
+  if (process.platform === 'win32') fs.symlinkSync(root, inRoot('My course/notes'), 'junction')
+  else fs.symlinkSync(inRoot('private.txt'), inRoot('My course/notes.txt'))
   await exportCommand(['site', '--workshop', 'My course'], inRoot('dist'), root)
   const archive = unzipSync(fs.readFileSync(inRoot('site/workshops/My-course.zip')))
   expect(Object.keys(archive)).toEqual(['My-course/README.md'])

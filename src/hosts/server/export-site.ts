@@ -71,7 +71,7 @@ export async function exportCommand(args: string[], dist: string, cwd: string): 
  * writing anything if that would overwrite a file that the user created or edited.
  */
 export function exportSite(dist: string, directory: string, site: Site = readSite(dist)): number {
-  if (`${directory}${path.sep}`.startsWith(`${dist}${path.sep}`)) {
+  if (isWithin(directory, dist)) {
     throw new CommandError(`cannot export to ${directory}: the next build or update erases it`)
   }
   try {
@@ -90,6 +90,18 @@ export function exportSite(dist: string, directory: string, site: Site = readSit
       code === 'ENOTDIR' ? `a file is in the place of a directory (${message})` : message
     throw new CommandError(`cannot export to ${directory}: ${reason}`)
   }
+}
+
+/**
+ * Whether `directory`, which need not exist, is `parent` or below it. Real paths are compared, because
+ * a link gives a directory a second path, and so does another letter case on Windows and macOS.
+ */
+function isWithin(directory: string, parent: string): boolean {
+  if (!fs.existsSync(directory)) {
+    return directory !== path.dirname(directory) && isWithin(path.dirname(directory), parent)
+  }
+  const realPath = (file: string) => path.join(fs.realpathSync.native(file), path.sep)
+  return realPath(directory).startsWith(realPath(parent))
 }
 
 function readSite(dist: string): Site {
