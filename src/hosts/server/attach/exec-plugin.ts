@@ -1,11 +1,11 @@
 // Runs credential plugins as client-go's `exec.Authenticator` does. client-node doesn't set
 // `KUBERNETES_EXEC_INFO`, let a plugin prompt, read YAML or check the result.
-import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
 import { text } from 'node:stream/consumers'
 import { KubeConfig } from '@kubernetes/client-node'
 import { checkExecCredentialPluginPolicy } from '@kubernetes/client-node/dist/exec_credential_policy.js'
+import spawn from 'cross-spawn'
 import { type ClusterEntry, type ExecEntry, type KubeContext, parseYaml } from './context'
 
 /** How long a plugin may run, which includes the user's login in a browser. */
@@ -38,6 +38,7 @@ export async function runPlugin(
   const spec = { interactive, ...(exec.provideClusterInfo && { cluster: clusterInfo(cluster) }) }
   const info = { kind: 'ExecCredential', apiVersion: exec.apiVersion, spec }
   const env = Object.fromEntries((exec.env ?? []).map(({ name, value }) => [name, value]))
+  // Node's own `spawn` can't start a `.cmd` file on Windows, which kubectl can.
   const plugin = spawn(command, exec.args ?? [], {
     env: { ...process.env, ...env, KUBERNETES_EXEC_INFO: JSON.stringify(info) },
     stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'],
@@ -47,7 +48,7 @@ export async function runPlugin(
     if (code === 'ENOENT') fail(exec, `isn't installed\n\n${exec.installHint ?? ''}`.trim())
     fail(exec, code === 'ABORT_ERR' ? 'timed out' : `failed (${code})`)
   })
-  const [[exitCode], output] = await Promise.all([exit, text(plugin.stdout)])
+  const [[exitCode], output] = await Promise.all([exit, text(plugin.stdout!)])
   return exitCode === 0 ? parseCredential(exec, output) : fail(exec, 'failed')
 }
 
