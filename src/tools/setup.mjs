@@ -28,5 +28,14 @@ export async function runTypeScript(entry, args) {
  */
 export function exitWithNpm() {
   if (process.env.npm_lifecycle_event === undefined) return
-  setInterval(() => process.ppid === parentPid || process.kill(process.pid, 'SIGTERM'), 500).unref()
+  setInterval(() => isParentRunning() || process.kill(process.pid, 'SIGTERM'), 500).unref()
+}
+
+/** On Windows, an orphan keeps its `process.ppid`, so this also probes that process. */
+function isParentRunning() {
+  try {
+    return process.ppid === parentPid && process.kill(parentPid, 0)
+  } catch (error) {
+    return /** @type {NodeJS.ErrnoException} */ (error).code !== 'ESRCH'
+  }
 }

@@ -43,12 +43,13 @@ const usage = `usage: ${startCommand} [--port 4173] [--open] [--mirror PREFIX=UR
          play a course in Markdown or Killercoda scenarios, and list what a student will meet
        ${command('replay')} FILE
          replay a saved run, and check that its trace is the same
-       ${command('lesson')} test FILE… [--seeds 3] [--seed 1] [--pause 3m] [--quick] [--learner] [--verbose]
+       ${command('lesson')} test PATH… [--seeds 3] [--seed 1] [--pause 3m] [--quick] [--learner] [--verbose]
          play lessons right and wrong, and list their problems; --pause idles between steps,
          --quick doesn't wait ten minutes after each mistake, and --learner plays only the
-         solutions, and prints how long each step keeps a learner waiting
+         solutions, and prints how long each step keeps a learner waiting; PATH is a file or a folder
        ${command('lesson')} check LESSON RESULT… [--csv]
-         verify students' results by replay; LESSON is a file or a built-in lesson's id
+         verify students' results by replay; LESSON is a file or a built-in lesson's id, and
+         RESULT is a file or a folder
        --help, --version`
 
 /** Returns the directory of the built page. Throws a `CommandError` if the page is missing. */
@@ -103,7 +104,15 @@ async function main(args: readonly string[]): Promise<void> {
  */
 function exitWithNpx(): void {
   const parentPid = process.ppid
-  setInterval(() => process.ppid === parentPid || process.exit(0), 500).unref()
+  setInterval(() => {
+    try {
+      // On Windows, an orphan keeps its `process.ppid`.
+      process.kill(parentPid, 0)
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === 'ESRCH') process.exit(0)
+    }
+    if (process.ppid !== parentPid) process.exit(0)
+  }, 500).unref()
 }
 
 // A signal is how a server ends. An interrupted test must not exit with 0.
