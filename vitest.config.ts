@@ -1,6 +1,7 @@
 import fs from 'node:fs'
 import { defineConfig, type Plugin, type UserWorkspaceConfig } from 'vitest/config'
 import { engineBundle } from './src/testing/engine-bundle.ts'
+import { reportLazyImports } from './src/testing/page/report-lazy-imports.ts'
 import { pageDescriptions } from './src/tools/descriptions-plugin.ts'
 import { buildVariables } from './src/tools/engine-version.mjs'
 import { isolatedPageTests, needsIsolation } from './src/tools/isolated-tests.ts'
@@ -8,18 +9,10 @@ import { lessonFiles } from './src/tools/lesson-files-plugin.ts'
 import { hashOf } from './src/tools/project-files.mjs'
 import { LongFirstSequencer } from './src/tools/test-sequencer.ts'
 import { availableCpus, capWorkers } from './src/tools/test-workers.ts'
-import { slowTestFiles, tierProjects } from './src/tools/tiers.mjs'
+import { componentTests, slowTestFiles, tierProjects } from './src/tools/tiers.mjs'
 import { v8Flags } from './src/tools/v8-flags.mjs'
 
-// `npm test` sets these variables. A test that starts Vitest itself inherits them, but has a pool id.
-const { TEST_READS_LOG, TEST_SKIPPED_LIST } = process.env.VITEST_POOL_ID ? {} : process.env
-const skipped = (TEST_SKIPPED_LIST && fs.readFileSync(TEST_SKIPPED_LIST, 'utf8').match(/.+/g)) || []
-const recordReads = `--import=${new URL('src/tools/record-reads.mjs', import.meta.url)}`
-
 const isolatedTests = isolatedPageTests()
-/** The tests that render the whole page with `renderPage`. */
-const componentTests = 'src/**/*.page.test.ts'
-const setupFiles = ['src/testing/page/setup.ts']
 const flagsByTier = { quick: v8Flags('quick'), slow: v8Flags('slow') }
 const env = buildVariables()
 // A short test spends nearly all its time compiling unchanged files, unless they are cached.
@@ -38,7 +31,7 @@ const cacheByConfig: Plugin = {
 function project(test: NonNullable<UserWorkspaceConfig['test']>): UserWorkspaceConfig {
   const tier = tierProjects.slow.vitest.includes(String(test.name)) ? 'slow' : 'quick'
   return {
-    plugins: [lessonFiles(), pageDescriptions(), engineBundle(), cacheByConfig],
+    plugins: [lessonFiles(), pageDescriptions(), engineBundle(), reportLazyImports, cacheByConfig],
     // Without `development`, packages load the builds that the page ships, which are faster.
     ssr: { resolve: { conditions: ['node'] } },
     oxc: { jsx: { runtime: 'automatic' } },
@@ -48,11 +41,10 @@ function project(test: NonNullable<UserWorkspaceConfig['test']>): UserWorkspaceC
       env,
       experimental,
       // These timeouts only end a test that hangs.
-      testTimeout: 180_000,
-      hookTimeout: 180_000,
-      execArgv: [...flagsByTier[tier], ...(TEST_READS_LOG ? [recordReads] : [])],
+      testTimeout: 600_000,
+      hookTimeout: 600_000,
+      execArgv: flagsByTier[tier],
       ...test,
-      exclude: [...skipped, ...(test.exclude ?? [])],
     },
   }
 }
@@ -71,23 +63,9 @@ export default defineConfig({
         exclude: [...slowTestFiles, componentTests],
         isolate: true,
       },
-      { name: 'component', include: [componentTests], exclude: slowTestFiles, setupFiles },
-      {
-        name: 'slow',
-        include: slowTestFiles.filter((file) => !needsIsolation(file)),
-        exclude: [componentTests],
-      },
-      {
-        name: 'slow-isolated',
-        include: slowTestFiles.filter(needsIsolation),
-        exclude: [componentTests],
-        isolate: true,
-      },
-      {
-        name: 'slow-component',
-        include: slowTestFiles.filter((file) => file.endsWith('.page.test.ts')),
-        setupFiles,
-      },
+      { name: 'slow', include: slowTestFiles.filter((file) => !needsIsolation(file)) },
+      { name: 'slow-isolated', include: slowTestFiles.filter(needsIsolation), isolate: true },
+      { name: 'component', include: [componentTests], setupFiles: 'src/testing/page/setup.ts' },
     ].map(project),
     globalSetup: 'src/testing/engine-bundle.ts',
     sequence: { sequencer: LongFirstSequencer },

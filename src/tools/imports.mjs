@@ -1,4 +1,4 @@
-// Reads what the project's files import. The layers and `npm test -- --changed` both use it.
+// Reads what the project's files import, for the check of the layers and the test of the build.
 import fs from 'node:fs'
 import path from 'node:path'
 import { parseSync } from 'oxc-parser'

@@ -6,15 +6,12 @@ import path from 'node:path'
 export const root = path.resolve(import.meta.dirname, '../..')
 
 /** Matches the paths that commands or Git write. */
-export const generatedPath =
+const generatedPath =
   /^(node_modules|bin|dist|site|packages|\.cache|\.git|test-results|playwright-report)(\/|$)/
 
 /** Matches the files in `src` that only tests or people read. */
 export const unbuiltPath =
   /^src\/testing\/|\.test\.tsx?$|\/(testdata|__snapshots__)\/|\/(README|SPEC)\.md$|\/slow-tests\.txt$/
-
-/** Stands for every file, in a list of paths. */
-export const anyFile = '*'
 
 /**
  * @param {string} [directory] All paths here are relative to the root, with forward slashes.

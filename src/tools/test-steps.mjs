@@ -1,22 +1,18 @@
 // The steps of `npm test`.
-import { spawn } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { sourcesOf } from './build.mjs'
-import { layerErrors } from './check-layers.mjs'
-import { loadedBy, readImports } from './imports.mjs'
 import { ensureChromium, installOtherBrowsers } from './install-browsers.mjs'
-import { Passes } from './passes.mjs'
-import { anyFile, hashFile, listFiles, root } from './project-files.mjs'
-import { slowTestFiles, tierProjects } from './tiers.mjs'
+import { listFiles, root } from './project-files.mjs'
+import { tierProjects } from './tiers.mjs'
 
 /** @typedef {{ ok: boolean, log: string }} Exit The exit status and the output of a program. */
-/** @typedef {{ passed: number, failed: number, output: string, skipped?: string }} Result */
+/** @typedef {{ passed: number, failed: number, output: string }} Result */
 /**
  * @typedef {object} Options
  * @property {(keyof typeof tierProjects)[]} tiers
- * @property {boolean} onlyChanged
+ * @property {string} [changedSince] The branch that `--changed` compares with.
  * @property {(message: string) => void} onProgress
  */
 
@@ -24,15 +20,6 @@ const cache = path.join(root, '.cache')
 const progressReporter = path.join(import.meta.dirname, 'progress-reporter.mjs')
 
 fs.mkdirSync(cache, { recursive: true })
-const files = listFiles()
-const hashes = new Map(files.map((file) => [file, hashFile(file)]))
-const imports = readImports(files)
-const passes = new Passes(path.join(cache, 'passes.json'), hashes, imports)
-/** The inputs of every group. */
-const settings = [
-  ...files.filter((file) => /^((src\/)?[^/]+\.json|\.gitignore)$/.test(file)),
-  ...loadedBy(imports, ['src/tools/test.mjs', 'src/tools/record-reads.mjs']),
-]
 
 /**
  * Runs a program, with its output in .cache/NAME.log. A relative path starts at node_modules.
@@ -59,38 +46,19 @@ async function run(name, [program, ...args], { env, onProgress } = {}) {
 /** @type {(exit: Exit) => Result} Counts a program as one test. */
 const countExit = ({ ok, log }) => ({ passed: Number(ok), failed: Number(!ok), output: log })
 
-/** @type {(skipped?: string) => Result} */
-const skip = (skipped) => ({ passed: 0, failed: 0, output: '', skipped })
-
 /**
  * Runs a test runner and counts from its JSON report. Any bad exit counts as at least one failure.
  * @param {string} reportFile
  * @param {() => Promise<Exit>} start
- * @param {(report: any, exit: Exit) => Omit<Result, 'output'>} count
+ * @param {(report: any) => Omit<Result, 'output'>} count
  * @returns {Promise<Result>}
  */
 async function countReport(reportFile, start, count) {
-  fs.rmSync(reportFile, { force: true })
+  await fs.promises.rm(reportFile, { force: true })
   const exit = await start()
   if (!fs.existsSync(reportFile)) return { passed: 0, failed: 1, output: exit.log }
-  const counts = count(JSON.parse(fs.readFileSync(reportFile, 'utf8')), exit)
+  const counts = count(JSON.parse(fs.readFileSync(reportFile, 'utf8')))
   return { ...counts, failed: Math.max(counts.failed, Number(!exit.ok)), output: exit.log }
-}
-
-/**
- * Runs a step that is one group, unless it may be skipped.
- * @param {string} group
- * @param {string[]} ownInputs
- * @param {Options} options
- * @param {() => Promise<Result>} start
- */
-async function runGroup(group, ownInputs, { onlyChanged }, start) {
-  const inputs = [...settings, ...ownInputs]
-  if (onlyChanged && passes.hasPassed(group, inputs)) return skip('the whole step')
-  const result = await start()
-  passes.record(group, inputs, result.failed === 0)
-  passes.save()
-  return result
 }
 
 const projectFlags = (tiers, runner) =>
@@ -121,80 +89,35 @@ async function playwright(name, config, flags, { onProgress }) {
   )
 }
 
-const vitestSettings = [...settings, ...loadedBy(imports, ['vitest.config.ts'])]
-
-function unitInputs(test) {
-  const setup = test.endsWith('.page.test.ts') ? ['src/testing/page/setup.ts'] : []
-  const inputs = passes.inputsOf([test, ...setup])
-  // esbuild reads files in a process of its own.
-  return inputs.includes('esbuild') ? [anyFile] : [...vitestSettings, ...inputs]
-}
-
-/** Returns, for example, "3 of 9 files (api 2, ui 1)". */
-function describeSkipped(skipped, tests) {
-  const directories = skipped.map((file) => file.split('/')[1])
-  const counts = [...new Set(directories)].map(
-    (name) => `${name} ${directories.filter((other) => other === name).length}`,
-  )
-  return `${skipped.length} of ${tests.length} files (${counts.join(', ')})`
-}
-
 /** @type {(options: Options) => Promise<Result>} */
-async function unit({ tiers, onlyChanged, onProgress }) {
-  const tests = files
-    .filter((file) => /^src\/.*\.test\.tsx?$/.test(file))
-    .filter((file) => tiers.includes(slowTestFiles.includes(file) ? 'slow' : 'quick'))
-  const unchanged = tests.filter((test) => onlyChanged && passes.hasPassed(test, unitInputs(test)))
-  const skipped = unchanged.length > 0 ? describeSkipped(unchanged, tests) : undefined
-  const [reportFile, readsLog, skippedList] = ['vitest.json', 'reads.txt', 'skipped.txt'].map(
-    (name) => path.join(cache, name),
-  )
-  fs.writeFileSync(skippedList, unchanged.join('\n'))
-  if (unchanged.length === tests.length) return skip(skipped)
-  fs.writeFileSync(readsLog, '')
+function unit({ tiers, changedSince, onProgress }) {
+  const reportFile = path.join(cache, 'vitest.json')
   const command = [
     'vitest/vitest.mjs',
     'run',
     ...projectFlags(tiers, 'vitest'),
+    ...(changedSince ? [`--changed=${changedSince}`] : []),
     ...['minimal', 'json', progressReporter].map((name) => `--reporter=${name}`),
     `--outputFile.json=${reportFile}`,
   ]
-  const env = { TEST_READS_LOG: readsLog, TEST_SKIPPED_LIST: skippedList }
-  const start = () => run('unit', command, { env, onProgress })
-  return countReport(reportFile, start, (report, { ok, log }) => {
-    const reads = new Set(fs.readFileSync(readsLog, 'utf8').split('\n').slice(0, -1))
-    passes.addReads([...reads].map((line) => line.split('\t')))
-    // The report doesn't say which file caused an error outside of its tests.
-    const isReliable = ok || (!report.success && !log.includes('Unhandled Error'))
-    for (const { name, status, assertionResults } of report.testResults) {
-      const test = path.relative(root, name).replaceAll('\\', '/')
-      const hasEnded = assertionResults.every((result) => result.status !== 'pending')
-      passes.record(test, unitInputs(test), isReliable && hasEnded && status === 'passed')
-    }
-    passes.save()
+  const start = () => run('unit', command, { onProgress })
+  return countReport(reportFile, start, (report) => {
     const failedToLoad = (file) => file.status === 'failed' && file.assertionResults.length === 0
     const failed = report.numFailedTests + report.testResults.filter(failedToLoad).length
-    return { passed: report.numPassedTests, failed, skipped }
+    return { passed: report.numPassedTests, failed }
   })
 }
 
-/** Longer lists of files might not fit on a command line. */
-const lintedFilesMax = 200
-
-/** @type {(options: Options) => Promise<Result>} Biome's rules here look at one file at a time. */
-async function lint({ onlyChanged }) {
-  const changed = files.filter(
-    (file) => !onlyChanged || !passes.hasPassed(`lint ${file}`, [...settings, file]),
-  )
-  if (changed.length === 0) return skip('the whole step')
-  const isPartial = changed.length <= lintedFilesMax
-  const paths = isPartial ? ['--no-errors-on-unmatched', ...changed] : ['.']
-  const options = ['ci', '--colors=off', '--error-on-warnings', ...paths]
-  const exit = await run('lint', ['@biomejs/biome/bin/biome', ...options])
-  for (const file of changed) passes.record(`lint ${file}`, [...settings, file], exit.ok)
-  passes.save()
-  const skipped = `${files.length - changed.length} of ${files.length} files`
-  return { ...countExit(exit), skipped: isPartial ? skipped : undefined }
+/** @type {(options: Options) => Promise<Result>} */
+async function lint({ changedSince }) {
+  // Biome's `--changed` sees only commits, so an uncommitted edit gets all files checked.
+  const isCommitted = () => spawnSync('git', ['status', '-s'], { cwd: root }).stdout.length === 0
+  const files =
+    changedSince && isCommitted()
+      ? ['--changed', `--since=${changedSince}`, '--no-errors-on-unmatched']
+      : ['.']
+  const options = ['ci', '--colors=off', '--error-on-warnings', ...files]
+  return countExit(await run('lint', ['@biomejs/biome/bin/biome', ...options]))
 }
 
 /** @type {Record<string, (options: Options) => Promise<Result>>} In the order of their results. */
@@ -208,25 +131,19 @@ export const steps = {
   },
   lint,
   async layers() {
-    const errors = layerErrors(imports)
+    const { layerErrors } = await import('./check-layers.mjs')
+    const { readImports } = await import('./imports.mjs')
+    const errors = layerErrors(readImports(listFiles()))
     return countExit({ ok: errors.length === 0, log: errors.map((text) => `${text}\n\n`).join('') })
   },
-  'dead-code': (options) =>
-    runGroup('dead-code', [...imports.keys()], options, () =>
-      run('dead-code', ['knip/bin/knip.js', '--cache', '--cache-location=.cache/knip']).then(
-        countExit,
-      ),
-    ),
+  async 'dead-code'() {
+    const command = ['knip/bin/knip.js', '--cache', '--cache-location=.cache/knip']
+    return countExit(await run('dead-code', command))
+  },
   unit,
   e2e(options) {
-    const journeys = files.filter((file) => file.startsWith('e2e/'))
-    // A journey may read any sample file.
-    const data = files.filter((file) => /\/test(data|ing)\//.test(file) && !imports.has(file))
-    const inputs = [...sourcesOf('page'), ...loadedBy(imports, journeys), ...data]
     const flags = projectFlags(options.tiers, 'playwright')
-    return runGroup(`e2e ${options.tiers}`, inputs, options, () =>
-      playwright('e2e', 'e2e/playwright.config.ts', flags, options),
-    )
+    return playwright('e2e', 'e2e/playwright.config.ts', flags, options)
   },
   // These steps are in no tier, so they run only if they are named. `.ci/run` names `engines`.
   engines(options) {

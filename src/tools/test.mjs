@@ -1,17 +1,22 @@
 // Runs the static checks and the tests: test.mjs [--quick | --slow | --all] [--changed] [STEP …]
-// Without arguments it runs the quick tier. A named step runs both tiers, unless a flag picks one.
+// Without arguments it runs the quick tier, and `--all` adds the slow tier and the static checks.
+// A named step runs both tiers, unless a flag picks one.
 // The last line is "N passed, N failed".
+import { spawnSync } from 'node:child_process'
 import { ensureDependencies } from './install.mjs'
-import { slowTestFiles } from './tiers.mjs'
+import { root } from './project-files.mjs'
+import { startBuild, steps } from './test-steps.mjs'
 
 await ensureDependencies()
-// The steps import installed packages.
-const { startBuild, steps } = await import('./test-steps.mjs')
 
 /** @typedef {import('./test-steps.mjs').Result & { seconds: number }} Result */
 
 const staticChecks = ['types', 'lint', 'layers', 'dead-code']
 const tiersByFlag = { '--quick': ['quick'], '--slow': ['slow'], '--all': ['quick', 'slow'] }
+/** `--changed` selects what differs from this branch. */
+const baseBranch = 'main'
+/** How often the progress is printed to a pipe or a file. */
+const progressIntervalMs = 15_000
 /** The latest message of the progress reporter in the current step. */
 let progress = ''
 
@@ -27,12 +32,16 @@ function parseArguments(args) {
   const named = Object.keys(steps).filter((name) => args.includes(name))
   const flag = args.findLast((arg) => Object.hasOwn(tiersByFlag, arg))
   const tiers = tiersByFlag[flag ?? (named.length > 0 ? '--all' : '--quick')]
-  const tierSteps = [...(tiers.includes('quick') ? staticChecks : []), 'unit', 'e2e']
+  const tierSteps = [...(flag === '--all' ? staticChecks : []), 'unit', 'e2e']
   const names = named.length > 0 ? named : tierSteps
-  return { names, tiers, onlyChanged: args.includes('--changed') }
+  return { names, tiers, changedSince: args.includes('--changed') ? baseBranch : undefined }
 }
 
-const { names, tiers, onlyChanged } = parseArguments(process.argv.slice(2))
+const { names, tiers, changedSince } = parseArguments(process.argv.slice(2))
+if (changedSince && spawnSync('git', ['rev-parse', changedSince], { cwd: root }).status !== 0) {
+  console.error(`--changed needs Git, and a clone with the branch ${changedSince}: leave it out`)
+  process.exit(2)
+}
 
 const secondsSince = (start) => Math.round((Date.now() - start) / 1000)
 
@@ -43,7 +52,7 @@ async function runStep(name) {
     progress = message
   }
   try {
-    const result = await steps[name]({ tiers, onlyChanged, onProgress })
+    const result = await steps[name]({ tiers, changedSince, onProgress })
     return { ...result, seconds: secondsSince(start) }
   } catch (error) {
     const output = `${error instanceof Error ? error.stack : error}\n`
@@ -51,16 +60,17 @@ async function runStep(name) {
   }
 }
 
-/** On a terminal, keeps a status line up to date until `pending` settles. */
+/** Prints a status line until `pending` settles. On a terminal, each one replaces the last. */
 async function showProgress(name, pending) {
-  if (!process.stdout.isTTY) return pending
-  const clearLine = '\r\x1b[K'
+  const { isTTY } = process.stdout
+  const clearLine = isTTY ? '\r\x1b[K' : ''
   const start = Date.now()
-  progress = ''
-  const timer = setInterval(() => {
+  const print = () => {
     const line = `...  ${name}${progress && `: ${progress}`} (${secondsSince(start)} s)`
-    process.stdout.write(clearLine + line)
-  }, 500)
+    process.stdout.write(isTTY ? clearLine + line : `${line}\n`)
+  }
+  progress = ''
+  const timer = setInterval(print, isTTY ? 500 : progressIntervalMs)
   const result = await pending
   clearInterval(timer)
   process.stdout.write(clearLine)
@@ -68,11 +78,10 @@ async function showProgress(name, pending) {
 }
 
 /** @type {(name: string, result: Result) => void} */
-function printResult(name, { passed, failed, output, seconds, skipped }) {
+function printResult(name, { passed, failed, output, seconds }) {
   if (failed > 0) process.stdout.write(output)
   const counts = `${passed} passed, ${failed} failed (${seconds} s)`
-  if (!skipped || passed + failed > 0) console.log(`${failed ? 'FAIL' : 'ok  '} ${name}: ${counts}`)
-  if (skipped) console.log(`skip ${name}: ${skipped}, unchanged since the last pass`)
+  console.log(`${failed ? 'FAIL' : 'ok  '} ${name}: ${counts}`)
 }
 
 // Each of these leaves CPUs idle, so they run side by side.
@@ -91,10 +100,9 @@ for (const name of names) {
   failed += result.failed
 }
 if (!tiers.includes('slow')) {
-  const slowFiles = `${slowTestFiles.length} slow unit test files (src/tools/slow-tests.txt)`
-  console.log(`Left out: ${slowFiles} and the journeys without @smoke.`)
-  console.log('"npm run test:slow" runs those, and "npm run test:all" runs everything.')
+  console.log('That was the quick tier. "npm run check" runs the static checks,')
+  console.log('"npm run test:slow" the slow tier, and "npm run test:all" everything.')
 }
 console.log(`${passed} passed, ${failed} failed`)
 // Avoid `process.exit()`, which drops output that a pipe has not read yet.
-process.exitCode = failed === 0 && (passed > 0 || onlyChanged) ? 0 : 1
+process.exitCode = failed === 0 && (passed > 0 || changedSince) ? 0 : 1

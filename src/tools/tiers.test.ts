@@ -18,6 +18,12 @@ const testFilesIn = (directory: string): string[] =>
     .map((file) => relative(path.join(root, directory, file)))
     .sort()
 
+const slowFiles = [
+  ...slowTestFiles,
+  ...testFilesIn('src').filter((file) => file.endsWith('.page.test.ts')),
+]
+const quickFiles = testFilesIn('src').filter((file) => !slowFiles.includes(file))
+
 function readJsonOutput<T>(program: string, ...args: string[]): T {
   const output = execFileSync(process.execPath, [path.join('node_modules', program), ...args], {
     cwd: root,
@@ -46,12 +52,19 @@ describe('the test tiers', () => {
     const actual = listed.flatMap(({ file, projectName }) =>
       tiersOf('vitest', projectName).map((tier) => `${relative(file)}: ${tier}`),
     )
-    const quickFiles = testFilesIn('src').filter((file) => !slowTestFiles.includes(file))
     const expected = [
       ...quickFiles.map((file) => `${file}: quick`),
-      ...slowTestFiles.map((file) => `${file}: slow`),
+      ...slowFiles.map((file) => `${file}: slow`),
     ]
     expect(actual.sort()).toEqual(expected.sort())
+  })
+
+  it('leave quick tests to each directory of src, and to each of their subdirectories', () => {
+    const directoriesOf = (files: readonly string[]) =>
+      new Set(files.map((file) => path.posix.dirname(file).split('/').slice(0, 3).join('/')))
+    const quick = directoriesOf(quickFiles)
+    const product = slowFiles.filter((file) => !file.startsWith('src/testing/'))
+    expect([...directoriesOf(product)].filter((directory) => !quick.has(directory))).toEqual([])
   })
 
   it('contain every journey of every e2e file exactly once, with @smoke in the quick tier', () => {

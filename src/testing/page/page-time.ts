@@ -36,10 +36,18 @@ export async function passPageTime(durationMs: number): Promise<void> {
 /** React, the engine and IndexedDB all schedule their tasks with `setImmediate`. */
 const hasTasks = () => process.getActiveResourcesInfo().includes('Immediate')
 
+let hasLazyImport = false
+globalThis.onLazyImport = () => {
+  hasLazyImport = true
+}
+
 /** Waits until no task is scheduled and no lazy module is loading. */
 async function finishTasks(): Promise<void> {
   do {
-    while (hasTasks()) await setImmediate()
+    await setImmediate()
+    if (!hasLazyImport) continue
+    hasLazyImport = false
+    // This sleeps for a real millisecond. After every step, that would be a fifth of a test's time.
     await vi.dynamicImportSettled()
-  } while (hasTasks())
+  } while (hasTasks() || hasLazyImport)
 }
