@@ -5,6 +5,7 @@ import https from 'node:https'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { type Browser, test as base, expect, type Page } from '@playwright/test'
+import { loadHostCertificates } from '../src/hosts/server/host-certificates'
 import { pageFiles } from '../src/hosts/server/page-files'
 import { manualTopics } from '../src/ui/base/manual-topics'
 import { crawl } from './crawl'
@@ -66,9 +67,8 @@ function staticHost(): http.Server {
   })
 }
 
-function tlsProxy(port: number): https.Server {
-  const flags = `req -x509 -newkey rsa:2048 -nodes -keyout - -subj /CN=${hostname}`
-  const pem = execFileSync('openssl', flags.split(' '), { stdio: 'pipe' })
+async function tlsProxy(port: number): Promise<https.Server> {
+  const { serving } = await loadHostCertificates(test.info().outputPath('certificates'))
   const forward: RequestListener = (request, response) => {
     const { method, url: path, headers } = request
     const upstream = http.request(
@@ -80,7 +80,7 @@ function tlsProxy(port: number): https.Server {
     )
     request.pipe(upstream.on('error', () => response.destroy()))
   }
-  return https.createServer({ key: pem, cert: pem }, forward)
+  return https.createServer(serving, forward)
 }
 
 /**
@@ -140,7 +140,7 @@ test('the exported site', async ({ page, browser, servers }) => {
   const problems = watchProblems(page)
 
   await test.step('works behind a TLS proxy', async () => {
-    const url = `https://${hostname}:${await servers.listen(tlsProxy(port))}/a/b/`
+    const url = `https://${hostname}:${await servers.listen(await tlsProxy(port))}/a/b/`
     expect(await share(await open(page, url, small), browser)).toContain(`${url}#run=`)
   })
 
@@ -236,7 +236,7 @@ test('the local playground', async ({ page, context, servers }) => {
   const port = await servers.kubarium()
 
   await test.step('works behind a TLS proxy, without the kubectl bridge', async () => {
-    const proxyPort = await servers.listen(tlsProxy(port))
+    const proxyPort = await servers.listen(await tlsProxy(port))
     const problems = watchProblems(page)
     await open(page, `https://${hostname}:${proxyPort}/`)
     await openRuns(page)

@@ -50,8 +50,8 @@ async function visit(page: Page, options: OpenOptions): Promise<Playground> {
  * Writes a copy of the build that acts as a newer version: it has another title, and its entry
  * script and tables chunk have other file names.
  */
-function makeNextVersion(directory: string): void {
-  fs.cpSync(dist, directory, { recursive: true })
+async function makeNextVersion(directory: string): Promise<void> {
+  await fs.promises.cp(dist, directory, { recursive: true })
   const files = fs.readdirSync(directory, { recursive: true, encoding: 'utf8' })
   const names = files.map((file) => path.basename(file))
   const renamed = names.filter((name) => /^(start-shared|tables-view)-.*\.js$/.test(name))
@@ -60,7 +60,7 @@ function makeNextVersion(directory: string): void {
     renamed.reduce((changed, name) => changed.replaceAll(name, `next-${name}`), text)
   for (const file of files.filter((name) => /\.(html|js)$/.test(name))) {
     const text = fs.readFileSync(path.join(directory, file), 'utf8')
-    fs.rmSync(path.join(directory, file))
+    fs.unlinkSync(path.join(directory, file))
     fs.writeFileSync(
       path.join(directory, next(file)),
       next(text).replace('<title>', '<title>Next '),
@@ -68,7 +68,7 @@ function makeNextVersion(directory: string): void {
   }
 }
 
-test('after the first visit the page works offline @smoke', async ({ page, context }) => {
+test('after the first visit the page works offline', async ({ page, context }) => {
   const playground = await visit(page, small)
   await context.setOffline(true)
   await page.reload()
@@ -89,8 +89,8 @@ test('after the first visit the page works offline @smoke', async ({ page, conte
 
 test('two versions on one origin each keep their own files', async ({ context, site }) => {
   const root = test.info().outputPath('host')
-  fs.cpSync(dist, path.join(root, 'a'), { recursive: true })
-  makeNextVersion(path.join(root, 'a/b'))
+  await fs.promises.cp(dist, path.join(root, 'a'), { recursive: true })
+  await makeNextVersion(path.join(root, 'a/b'))
   site.setHandler(pageFiles(root))
   const copies = { 'a/': /^Kubarium/, 'a/b/': /^Next Kubarium/ }
   for (const directory of Object.keys(copies)) {
@@ -122,7 +122,7 @@ test('an open page keeps its version, announces a new one, and survives a failin
   await expect(offer).toHaveCount(0)
 
   const directory = test.info().outputPath('next')
-  makeNextVersion(directory)
+  await makeNextVersion(directory)
   site.setHandler(pageFiles(directory))
   const other = await context.newPage()
   await other.goto('/')

@@ -7,6 +7,7 @@ import { build } from 'esbuild'
 import type { Plugin } from 'vitest/config'
 import type { TestProject, Vitest } from 'vitest/node'
 import { deterministicDirectories } from '../tools/deterministic-directories.mjs'
+import { replaceFile } from '../tools/replace-file.mjs'
 import { assetPlugin } from './asset-plugin.ts'
 
 const src = path.join(import.meta.dirname, '..')
@@ -47,12 +48,7 @@ export async function setup(project: TestProject): Promise<void> {
     logLevel: 'silent',
     plugins: [assetPlugin],
   })
-  fs.mkdirSync(path.dirname(bundleFile), { recursive: true })
-  // Each file is replaced atomically, because another run of Vitest may be reading it.
-  for (const output of outputFiles) {
-    fs.writeFileSync(`${output.path}.${process.pid}`, output.contents)
-    fs.renameSync(`${output.path}.${process.pid}`, output.path)
-  }
+  for (const output of outputFiles) replaceFile(output.path, output.contents)
 }
 
 /** Replaces each bundled module with one that has the same exports, from the bundle. */

@@ -59,7 +59,7 @@ export async function ensureBuilt(target) {
   const hash = hashSources(target)
   const isBuilt = fs.existsSync(path.join(root, output)) && fs.existsSync(hashFile)
   if (isBuilt && fs.readFileSync(hashFile, 'utf8') === hash) return
-  fs.rmSync(hashFile, { force: true })
+  await fs.promises.rm(hashFile, { force: true })
   const vite = ['node_modules/vite/bin/vite.js', 'build', '--logLevel=warn', `--config=${config}`]
   await runNode(`Building the ${target}`, vite)
   fs.mkdirSync(path.dirname(hashFile), { recursive: true })

@@ -5,6 +5,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { root } from './project-files.mjs'
+import { replaceFile } from './replace-file.mjs'
 
 export const packages = ['kubernetes-types', '@kubernetes/client-node']
 
@@ -131,10 +132,6 @@ export function descriptionsFile() {
     return fs.existsSync(file) ? JSON.parse(fs.readFileSync(file, 'utf8')).version : 'none'
   })
   const cacheFile = path.join(root, '.cache', `descriptions-${versions.join('-')}.json`)
-  if (!fs.existsSync(cacheFile)) {
-    fs.mkdirSync(path.dirname(cacheFile), { recursive: true })
-    fs.writeFileSync(`${cacheFile}.${process.pid}`, JSON.stringify(allDescriptions()))
-    fs.renameSync(`${cacheFile}.${process.pid}`, cacheFile)
-  }
+  if (!fs.existsSync(cacheFile)) replaceFile(cacheFile, JSON.stringify(allDescriptions()))
   return cacheFile
 }

@@ -91,7 +91,7 @@ for (const [id, definition] of Object.entries(definitions)) {
 fs.mkdirSync(out, { recursive: true })
 for (const name of fs.readdirSync(out)) {
   const file = path.join(out, name)
-  if (fs.readFileSync(file, 'utf8').startsWith(header)) fs.rmSync(file)
+  if (fs.readFileSync(file, 'utf8').startsWith(header)) fs.unlinkSync(file)
 }
 for (const [file, { imports, body }] of byFile) {
   const sources = [...new Set(imports.values())].sort()

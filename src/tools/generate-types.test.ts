@@ -8,8 +8,8 @@ const committed = path.resolve(import.meta.dirname, '../api/generated')
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'kubarium-types-'))
 afterEach(() => fs.rmSync(directory, { recursive: true }))
 
-it('reproduces the committed types, and keeps the files of other generators', () => {
-  fs.cpSync(committed, directory, { recursive: true })
+it('reproduces the committed types, and keeps the files of other generators', async () => {
+  await fs.promises.cp(committed, directory, { recursive: true })
   fs.appendFileSync(path.join(directory, 'core-v1.ts'), 'old')
   execFileSync(process.execPath, [path.join(import.meta.dirname, 'generate-types.mjs'), directory])
   const readFiles = (parent: string) =>

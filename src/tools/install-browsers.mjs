@@ -11,8 +11,19 @@ const chromiumPrograms = [
   'google-chrome',
   'google-chrome-stable',
   'chromium-browser',
+  'microsoft-edge',
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
+  '/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge',
 ]
+
+/** @returns {string[]} Where Chrome and Edge install themselves. */
+const windowsBrowsers = () =>
+  ['Google/Chrome/Application/chrome.exe', 'Microsoft/Edge/Application/msedge.exe'].flatMap(
+    (program) =>
+      ['ProgramFiles', 'ProgramFiles(x86)', 'LOCALAPPDATA'].flatMap((variable) =>
+        process.env[variable] ? [path.join(process.env[variable], program)] : [],
+      ),
+  )
 
 /** @type {(program: string) => string | undefined} */
 function findOnPath(program) {
@@ -39,8 +50,12 @@ export function installOtherBrowsers() {
 const runs = (file) => file !== undefined && spawnSync(file, ['--version']).status === 0
 
 /** @returns {string | undefined} Undefined if the system has none, so Playwright uses its own. */
-export const findChromium = () =>
-  process.env.KUBARIUM_CHROMIUM || chromiumPrograms.map(findOnPath).find(runs)
+export function findChromium() {
+  if (process.env.KUBARIUM_CHROMIUM) return process.env.KUBARIUM_CHROMIUM
+  // On Windows, `--version` opens a window.
+  if (process.platform === 'win32') return windowsBrowsers().find(fs.existsSync)
+  return chromiumPrograms.map(findOnPath).find(runs)
+}
 
 /** Installs Chromium if needed, and returns `findChromium()`. Throws unless it starts. */
 export async function ensureChromium() {

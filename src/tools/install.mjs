@@ -36,17 +36,17 @@ function missingPackages() {
 
 /** @param {() => Promise<void>} install Runs alone, because `npm ci` deletes another's files. */
 async function withMutex(install) {
-  const release = () => fs.rmSync(mutex, { recursive: true, force: true })
+  const release = () => fs.promises.rm(mutex, { recursive: true, force: true })
   for (let tries = 0; !fs.mkdirSync(mutex, { recursive: true }); tries++) {
     if (tries === 0) console.error('Waiting for another installation to end …')
     await sleep(1000)
     const touchedMs = fs.statSync(mutex, { throwIfNoEntry: false })?.mtimeMs ?? Date.now()
-    if (Math.abs(Date.now() - touchedMs) > mutexTimeoutMs) release()
+    if (Math.abs(Date.now() - touchedMs) > mutexTimeoutMs) await release()
   }
   const timer = setInterval(() => fs.utimesSync(mutex, new Date(), new Date()), 1000)
   await install()
   clearInterval(timer)
-  release()
+  await release()
 }
 
 /** @type {(message: string) => never} */
@@ -63,7 +63,7 @@ export async function ensureDependencies() {
   await withMutex(async () => {
     if (missingPackages().length === 0) return
     console.error('Installing the dependencies into node_modules, with npm ci …')
-    fs.rmSync(installedList, { force: true })
+    await fs.promises.rm(installedList, { force: true })
     // The flags undo inherited settings, such as NODE_ENV or those of `npm install --global`.
     const command = 'npm ci --include=dev --include=optional --no-dry-run --no-global'
     await once(spawn(command, { cwd: root, shell: true, stdio: ['ignore', 2, 2] }), 'exit')

@@ -26,7 +26,7 @@ it('repairs a failed download and an interrupted installation, one command at a 
   const packages = { '': project, 'node_modules/native': { ...native, resolved, optional: true } }
   fs.writeFileSync(at('package.json'), JSON.stringify(project))
   fs.writeFileSync(at('package-lock.json'), JSON.stringify({ lockfileVersion: 3, packages }))
-  fs.cpSync(import.meta.dirname, at('src/tools'), { recursive: true })
+  await fs.promises.cp(import.meta.dirname, at('src/tools'), { recursive: true })
   const args = ['-e', "import('./src/tools/install.mjs').then((m) => m.ensureDependencies())"]
   const run = async () => (await promisify(execFile)(process.execPath, args, { cwd, env })).stderr
 
@@ -35,7 +35,7 @@ it('repairs a failed download and an interrupted installation, one command at a 
   expect((await Promise.all([run(), run()])).join().match(/Installing/g)).toHaveLength(1)
   expect(await run()).not.toContain('Installing')
 
-  fs.rmSync(at('node_modules/.package-lock.json'))
+  fs.unlinkSync(at('node_modules/.package-lock.json'))
   fs.mkdirSync(at('.cache/installing'))
   fs.utimesSync(at('.cache/installing'), 0, 0)
   expect(await run()).toContain('Installing')

@@ -33,7 +33,9 @@ function noticeOf(directory: string): string {
 export function licenses(
   ...extraPackages: readonly string[]
 ): Plugin & { readonly forWorkers: () => Plugin[] } {
-  const extraDirectories = extraPackages.map((name) => path.resolve('node_modules', name))
+  const extraDirectories = extraPackages.map(
+    (name) => packageOf(path.resolve('node_modules', name))!,
+  )
   const directories = new Set(extraDirectories.filter((directory) => fs.existsSync(directory)))
   const add = (file: string) => {
     const directory = packageOf(file.replace(/^\0/, '').replace(/\?.*$/, ''))

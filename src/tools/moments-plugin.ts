@@ -10,6 +10,7 @@ import { textOf } from './engine-prefetch.ts'
 import { lessonFiles } from './lesson-files-plugin.ts'
 import { withOfflineFiles } from './offline.ts'
 import { root } from './project-files.mjs'
+import { replaceFile } from './replace-file.mjs'
 
 const recorderFile = path.resolve(import.meta.dirname, '../hosts/server/build-moments.ts')
 
@@ -46,12 +47,6 @@ async function recordOnce<T>(
   const recorded = await record(module)
   replaceFile(cacheFile, key + JSON.stringify(recorded))
   return recorded
-}
-
-function replaceFile(file: string, text: string): void {
-  fs.mkdirSync(path.dirname(file), { recursive: true })
-  fs.writeFileSync(`${file}.${process.pid}`, text)
-  fs.renameSync(`${file}.${process.pid}`, file)
 }
 
 function withJson(html: string, id: string, value: object): string {
@@ -113,7 +108,7 @@ async function withScripts<T>(
     for (const [file, text] of scripts) fs.writeFileSync(pathOf(file), text)
     return await use(directory)
   } finally {
-    fs.rmSync(directory, { recursive: true })
+    await fs.promises.rm(directory, { recursive: true })
   }
 }
 

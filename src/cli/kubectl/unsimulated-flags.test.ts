@@ -19,7 +19,7 @@ function codeFrom(roots: readonly string[]): string {
   for (const file of files) {
     for (const [, name] of sources.get(file)?.matchAll(/^(?!import type ).* from '(\..*)'$/gm) ??
       [])
-      files.add(`${path.resolve(path.dirname(file), name as string)}.ts`)
+      files.add(path.posix.join(file, '..', `${name}.ts`))
   }
   return [...files].map((file) => sources.get(file) ?? '').join('\n')
 }

@@ -2,6 +2,14 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import stubborn from 'stubborn-fs'
+
+/** Windows refuses a rename while a virus scanner or kubectl has one of the files open. */
+const renameTimeoutMs = 2000
+
+export function renameFile(from: string, to: string): void {
+  stubborn.retry.renameSync({ timeout: renameTimeoutMs })(from, to)
+}
 
 export const cacheDirectory = (): string =>
   path.join(process.env.XDG_CACHE_HOME || path.join(os.homedir(), '.cache'), 'kubarium')
@@ -14,5 +22,5 @@ export function writePrivateFile(file: string, text: string): void {
   fs.mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 })
   const temporaryFile = `${file}.${process.pid}`
   fs.writeFileSync(temporaryFile, text, { mode: 0o600, flag: 'wx' })
-  fs.renameSync(temporaryFile, file)
+  renameFile(temporaryFile, file)
 }

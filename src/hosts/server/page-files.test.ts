@@ -36,7 +36,7 @@ async function get(target: string, options: RequestOptions = {}) {
 
 it('serves the new files after the directory is rebuilt', async () => {
   expect(await get('/assets/a.js')).toEqual({ status: 200, body: '0123456789' })
-  fs.rmSync(inDist(''), { recursive: true })
+  await fs.promises.rm(inDist(''), { recursive: true })
   expect(await get('/assets/a.js')).toEqual({ status: 404, body: 'not found' })
   fs.mkdirSync(inDist('assets'), { recursive: true })
   fs.writeFileSync(inDist('assets/b.js'), 'new')

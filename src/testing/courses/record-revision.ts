@@ -37,8 +37,9 @@ export async function recordRevision({ id, text }: LoadedLesson): Promise<void> 
   const [lastVersion, lastHash] = Object.entries(released).at(-1) ?? []
   const answers = readTable<readonly string[]>(answersPath)[id]
   const copyPath = `src/lessons/released/${id}.${lastVersion}.md`
-  if (lastHash === hash) fs.rmSync(copyPath, { force: true })
-  else if (lastHash && !fs.existsSync(copyPath)) {
+  if (lastHash === hash) {
+    if (fs.existsSync(copyPath)) fs.unlinkSync(copyPath)
+  } else if (lastHash && !fs.existsSync(copyPath)) {
     fs.writeFileSync(copyPath, findCommittedText(id, lastHash))
     if (answers?.[0] === lastHash) writeEntry(answersPath, `${id}.${lastVersion}`, answers)
   }

@@ -5,13 +5,16 @@ import { optionNames, type SupportTable } from '../../api/machinery/not-simulate
 
 const src = path.resolve(import.meta.dirname, '../..')
 
-/** Returns the source files at a path below `src`, which is a file or a directory, without tests. */
+/**
+ * Returns the source files at a path below `src`, which is a file or a directory, without tests.
+ * The paths have forward slashes, also on Windows.
+ */
 export function sourceFilesAt(place: string): string[] {
-  const root = path.join(src, place)
+  const root = path.join(src, place).replaceAll(path.sep, '/')
   if (!fs.statSync(root).isDirectory()) return [root]
   return (fs.readdirSync(root, { recursive: true }) as string[])
     .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts'))
-    .map((name) => path.join(root, name))
+    .map((name) => path.posix.join(root, name.replaceAll(path.sep, '/')))
 }
 
 /**

@@ -98,7 +98,7 @@ class Statements {
     }
     for (const statement of this.all.filter(ts.isImportDeclaration)) {
       const { fileName } = statement.getSourceFile()
-      const from = path.resolve(path.dirname(fileName), `${textOf(statement.moduleSpecifier)}.ts`)
+      const from = path.posix.join(fileName, '..', `${textOf(statement.moduleSpecifier)}.ts`)
       for (const { name } of descendantsOf(statement).filter(ts.isImportSpecifier)) {
         const target = this.#byName.get(`${from}#${name.text}`)
         if (target) this.#byName.set(`${fileName}#${name.text}`, target)

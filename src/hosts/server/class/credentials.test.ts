@@ -61,7 +61,8 @@ it("continues a class of 719c7fdf, with its links and its student's seat", () =>
   const { file } = stubCache()
   const samples = path.join(import.meta.dirname, '../../../testing/stored/testdata/719c7fdf/class')
   const read = (name: string) => JSON.parse(fs.readFileSync(path.join(samples, name), 'utf8'))
-  fs.cpSync(path.join(samples, 'class.json'), file)
+  fs.mkdirSync(path.dirname(file), { recursive: true })
+  fs.copyFileSync(path.join(samples, 'class.json'), file)
   const { code, secret } = read('class.json')
   const { key, seat } = JSON.parse(read('student.json').localStorage['kubarium.memberships'])[code]
   const credentials = loadCredentials('')

@@ -5,7 +5,7 @@ import path from 'node:path'
 import { CODE_LENGTH, normalizeCode, randomCode, toCode } from '../../../class/code'
 import { parseJson } from '../../../class/messages'
 import { isPlainObject } from '../../../std/plain-object'
-import { cacheDirectory, writePrivateFile } from '../cache-directory'
+import { cacheDirectory, renameFile, writePrivateFile } from '../cache-directory'
 import { CommandError, UsageError } from '../command-line'
 import { command } from '../invocation'
 
@@ -75,7 +75,7 @@ function keepReplacedClass(name: string): void {
   let kept = `${prefix}old-1`
   for (let number = 2; fs.existsSync(fileOf(kept)); number++) kept = `${prefix}old-${number}`
   try {
-    fs.renameSync(fileOf(name), fileOf(kept))
+    renameFile(fileOf(name), fileOf(kept))
   } catch (error) {
     throw new CommandError(`can't keep the previous class: ${(error as Error).message}`)
   }

@@ -61,7 +61,7 @@ it('applies remedies, reads UTF-16, and exits with 1 for a longer outage than al
 
 it('keeps the ids, fields and verdicts of the report that 719c7fdf printed', async () => {
   const saved = path.join(import.meta.dirname, '../../../testing/stored/testdata/719c7fdf/what-if')
-  fs.cpSync(saved, cwd, { recursive: true })
+  await fs.promises.cp(saved, cwd, { recursive: true })
   const report = JSON.parse(fs.readFileSync(path.join(saved, 'report.json'), 'utf8'))
   const verdicts = report.experiments.map((experiment: { [field: string]: unknown }) => {
     const { id, recovered, finished, lostData } = experiment

@@ -95,7 +95,9 @@ function readPart(
   const chosen = named ?? all.find(({ kind }) => prefersChart && kind === 'chart') ?? all[0]
   if (!chosen) throw new OpenError(describeMissingApp(source))
   const shown = ({ path: own }: Candidate) =>
-    (diskPath ? path.relative(cwd, diskPath(own)) : own.slice(root.length + 1)) || '.'
+    (diskPath
+      ? path.relative(cwd, diskPath(own)).replaceAll(path.sep, '/')
+      : own.slice(root.length + 1)) || '.'
   if (!named && all.length > 1) {
     const others = all.filter((one) => one !== chosen).map(shown)
     const advice = diskPath ? 'You can also name' : 'Unpack it to name'

@@ -56,7 +56,7 @@ async function main(): Promise<void> {
   const work = async () => {
     for (let spec = queue.shift(); spec; spec = queue.shift()) {
       const directory = directoryOf(spec)
-      fs.rmSync(directory, { recursive: true, force: true })
+      await fs.promises.rm(directory, { recursive: true, force: true })
       const failure = await runSpec(spec, {
         suite,
         directory,

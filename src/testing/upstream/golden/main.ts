@@ -6,4 +6,4 @@ import { bundleForNode } from '../../bench/bundle'
 // `.ci/run` starts two replays at once, so each has its own file.
 const name = `golden-${process.pid}.mjs`
 const bundle = await bundleForNode('src/testing/upstream/golden/command.ts', name)
-await import(pathToFileURL(bundle).href).finally(() => fs.rmSync(bundle))
+await import(pathToFileURL(bundle).href).finally(() => fs.unlinkSync(bundle))

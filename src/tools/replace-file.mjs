@@ -1,0 +1,17 @@
+import fs from 'node:fs'
+import path from 'node:path'
+import stubborn from 'stubborn-fs'
+
+/** Windows refuses a rename while a virus scanner or a download has one of the files open. */
+const renameTimeoutMs = 10_000
+
+/**
+ * Writes a file atomically, because another process may be reading it.
+ * @type {(file: string, data: string | Uint8Array) => void}
+ */
+export function replaceFile(file, data) {
+  const temporaryFile = `${file}.${process.pid}`
+  fs.mkdirSync(path.dirname(file), { recursive: true })
+  fs.writeFileSync(temporaryFile, data)
+  stubborn.retry.renameSync({ timeout: renameTimeoutMs })(temporaryFile, file)
+}
