@@ -7,7 +7,7 @@ import { assetPlugin } from '../src/testing/asset-plugin'
 const entry = path.join(import.meta.dirname, '../src/testing/determinism/replay.ts')
 const seed = 5
 
-test('the same seed gives the same trace in Node and in Chromium @smoke', async ({ page }) => {
+test('the same seed gives the same trace in Node and in Chromium', async ({ page }) => {
   const bundle = await build({
     entryPoints: [entry],
     bundle: true,

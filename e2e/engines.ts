@@ -11,14 +11,19 @@ const id = (testId: string, attributes = '') => `[data-testid="${testId}"]${attr
 const worker = (attributes: string) => id('machine', `[data-name="worker-2"]${attributes}`)
 const pastedApp = id('deployment', '[data-name="pasted"][data-ready="2"]')
 
-async function walkThrough(tab: Tab, site: string): Promise<void> {
+async function walkThrough(tab: Tab, site: string, browser: string): Promise<void> {
+  /** A step that the tiers' journeys already play in Chromium. */
+  const stepOutsideChromium = async (title: string, body: () => Promise<void>) => {
+    if (browser !== 'chromium') await test.step(title, body)
+  }
+
   await test.step('open on a running app', async () => {
     await tab.driver.goto(site)
     await tab.expect(id('welcome-step', '[data-step="worker"]'))
     await tab.expect([id('visitors'), 'All succeed'])
   })
 
-  await test.step('power off a worker, and see the app heal', async () => {
+  await stepOutsideChromium('power off a worker, and see the app heal', async () => {
     await tab.click(`${worker('')} ${id('power')}`)
     await tab.expect(worker('[data-ready="Unknown"]'))
     await tab.expect(id('welcome-step', '[data-step="masters"]'))
@@ -45,13 +50,13 @@ async function walkThrough(tab: Tab, site: string): Promise<void> {
     await tab.click(id('terminal-toggle'))
   })
 
-  await test.step('reload', async () => {
+  await stepOutsideChromium('reload', async () => {
     await tab.driver.reload()
     await tab.expect(pastedApp)
     await tab.expect(worker('[data-power="off"]'))
   })
 
-  await test.step('copy a link, and open it after another change', async () => {
+  await stepOutsideChromium('copy a link, and open it after another change', async () => {
     await tab.click(id('share-menu'))
     await tab.click('[data-entry="share"]')
     await tab.click([`${id('share')} button`, 'Copy link'])
@@ -65,7 +70,7 @@ async function walkThrough(tab: Tab, site: string): Promise<void> {
     await tab.expect(pastedApp)
   })
 
-  await test.step('do a step of a lesson', async () => {
+  await stepOutsideChromium('do a step of a lesson', async () => {
     await tab.click(id('learn'))
     await tab.click(id('learn-lesson', '[data-id="cluster"]'))
     await tab.click(id('lesson-run'))
@@ -75,7 +80,7 @@ async function walkThrough(tab: Tab, site: string): Promise<void> {
   await test.step('drop a workshop that tries the same as those pages', () =>
     readUntrustedWorkshop(tab))
 
-  await test.step('play a story', async () => {
+  await stepOutsideChromium('play a story', async () => {
     await tab.driver.goto(`${site}/player.html#lesson=story-worker`)
     for (const step of [1, 2]) {
       await tab.expect(id('embedded', `[data-step="${step}"][data-phase="done"]`))
@@ -91,7 +96,7 @@ for (const kind of browsers) {
     expect(executable, howToInstall(kind)).toBeDefined()
     const driver = await kind.open(executable!)
     try {
-      await walkThrough(new Tab(driver), baseURL!)
+      await walkThrough(new Tab(driver), baseURL!, kind.name)
     } catch (error) {
       fs.writeFileSync(test.info().outputPath('failure.png'), await driver.screenshot())
       throw error

@@ -3,7 +3,9 @@ import { Playground, tallViewport, web } from './page'
 
 test.use({ viewport: tallViewport })
 
-test('a Deployment runs, rolls out and survives a worker failure @smoke', async ({ page }) => {
+test('a Deployment runs, rolls out, and outlives a worker and two masters @smoke', async ({
+  page,
+}) => {
   const playground = new Playground(page)
   await playground.open()
   await expect(page.locator('[data-testid="machine"][data-etcd-role="leader"]')).toHaveCount(1)
@@ -55,5 +57,16 @@ test('a Deployment runs, rolls out and survives a worker failure @smoke', async 
     await playground.settle()
     await expect(playground.machine('worker-2')).toHaveAttribute('data-ready', 'True')
     await expect(playground.pods('[data-node="worker-2"]')).toHaveCount(0)
+  })
+
+  await test.step('without two masters, etcd has no quorum, and the pods keep running', async () => {
+    for (const name of ['master-1', 'master-2'])
+      await playground.act(playground.machine(name), 'Power off')
+    await playground.advance('30s')
+    await expect(page.getByTestId('narrator')).toContainText('quorum')
+    await expect(page.getByTestId('api')).not.toHaveAttribute('data-state', 'answering')
+    await playground.expectReady('web-', 5)
+    await playground.act(playground.machine('master-1'), 'Power on')
+    await playground.until(page.locator('[data-testid="api"][data-state="answering"]'))
   })
 })

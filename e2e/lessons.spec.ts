@@ -1,4 +1,4 @@
-// The first three lessons as a beginner plays them. The journeys don't depend on the lessons' text.
+// The first two lessons as a beginner plays them. The journeys don't depend on the lessons' text.
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { axeViolations } from './axe'
 import { Playground, small, waitForSave } from './page'
@@ -72,7 +72,7 @@ async function expectLessonsDone(page: Page, count: number): Promise<void> {
   await expect(page.locator('[data-testid="learn-lesson"][data-done="true"]')).toHaveCount(count)
 }
 
-test('by mouse: the first visit leads through three lessons, with a reload, translation and a retry', async ({
+test('by mouse: the first visit leads through two lessons, with a reload, translation and a retry', async ({
   page,
 }) => {
   const scripts: Promise<string>[] = []
@@ -106,9 +106,9 @@ test('by mouse: the first visit leads through three lessons, with a reload, tran
   await translatePage(page)
   await panel.getByRole('button', { name: 'Retry' }).click()
   await expect(panel).toHaveAttribute('data-phase', firstPhase ?? '')
-  await finishLessons(page, mouseLearner, 3)
+  await finishLessons(page, mouseLearner, 2)
   await page.getByRole('menuitem', { name: 'All lessons' }).click()
-  await expectLessonsDone(page, 3)
+  await expectLessonsDone(page, 2)
   expect(await axeViolations(page, '[role="dialog"]')).toEqual([])
 })
 

@@ -4,7 +4,7 @@ import { type Random, randomStream } from '../src/sim/random'
 import { Playground, web } from './page'
 import { translatePage } from './translator'
 
-/** The random seed of the monkey test. To try another: `KUBARIUM_SEED=7 npm test -- e2e`. */
+/** The random seed of the monkey test. The variable `KUBARIUM_SEED` sets another. */
 const seed = Number(process.env.KUBARIUM_SEED ?? 1)
 const STEPS = 160
 /** The keys to press: the page's shortcuts, and some keys that are not bound. */

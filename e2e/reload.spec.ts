@@ -37,7 +37,7 @@ function markRunsAsOtherVersion(page: Page): Promise<void> {
   })
 }
 
-test('a reload in the middle of a rollout restores the same moment @smoke', async ({ page }) => {
+test('a reload in the middle of a rollout restores the same moment', async ({ page }) => {
   const playground = new Playground(page)
   await playground.open('/', { ...minimal, spec: { masters: 1 } })
   await playground.deploy(3)

@@ -2,7 +2,7 @@ import { expect, type Page, test } from '@playwright/test'
 import { runDiceController } from './dice'
 import { choose, Playground, small } from './page'
 
-test("a link brings the same cluster, the task and the editor's tabs into another browser @smoke", async ({
+test("a link brings the same cluster, the task and the editor's tabs into another browser", async ({
   page,
   browser,
   context,

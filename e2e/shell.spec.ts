@@ -161,7 +161,7 @@ test('the terminal and the editor', async ({ page, context }) => {
 
 test('long-running commands in the terminal', async ({ page }) => {
   const playground = new Playground(page)
-  await playground.open('/', { hasEditor: false })
+  await playground.open('/', { spec: {}, hasEditor: false })
   await page.keyboard.press('Backquote')
   const shell = new TypedShell(page)
 
