@@ -112,6 +112,13 @@ describe('the docs', () => {
     expect(findInPages(/(npm run \w[^`\n#]* [>|] )/g)).toEqual([])
   })
 
+  it('give commands that Command Prompt can run too', () => {
+    const lines = findInPages(/^((?:\w+=\S* )*(?:npm|npx|kubarium|python3?) .*)$/gm)
+    expect(lines.length).toBeGreaterThan(10)
+    expect(lines.filter(({ text }) => /^\w+=| #| &$|\$\(|'|\*/.test(text))).toEqual([])
+    expect(findInPages(/(`\w+=\S* np[mx] )/g)).toEqual([])
+  })
+
   it('install from Git with the flag that npm 12 requires', () => {
     const lines = findInPages(/(npm install .*git\+.*)/g).map(({ text }) => text)
     expect(lines).not.toEqual([])
