@@ -43,7 +43,7 @@ beforeAll(() => {
   type(`kubectl patch service front --subresource=status -p '${status}'`)
   type('kubectl create service clusterip nobody --tcp=80')
   lab.advance(seconds(20))
-}, 60_000)
+})
 
 it('kube-proxy starts in iptables mode, with a firewall chain for loadBalancerSourceRanges', () => {
   expect(runOnWorker('curl -s localhost:10249/proxyMode')).toBe('iptables')

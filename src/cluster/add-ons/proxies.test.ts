@@ -64,7 +64,7 @@ function start(spec: Partial<ClusterSpec>) {
   }
 }
 
-describe('the ingress and Gateway controllers', { timeout: 120_000 }, () => {
+describe('the ingress and Gateway controllers', () => {
   it('run on two workers each, leave host ports free, and serve without the masters', () => {
     const { c, urls, nodes, statuses } = start({ workers: 3 })
     for (const names of nodes()) {

@@ -45,7 +45,7 @@ beforeAll(() => {
   ]
   c.apply(manifests.join('').slice(0, -3))
   c.advance(minutes(1))
-}, 120_000)
+})
 
 function failure(from: string, host: string) {
   const { hops = [], mend } = c.request(from, `http://${host}`)

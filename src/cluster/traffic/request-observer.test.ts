@@ -64,7 +64,7 @@ describe('the requests of a shop', () => {
       'kubectl run redis --image=redis; kubectl expose pod redis --port=6379 --cluster-ip=None',
     )
     c.advance(minutes(3))
-  }, 120_000)
+  })
 
   it('are absent while only probes and the control plane send', () => {
     expect(c.state.requests).toBeUndefined()
@@ -293,7 +293,7 @@ describe('a stream from a shell on a worker', () => {
   let state: Scenario['state']
   beforeAll(() => {
     state = play()
-  }, 60_000)
+  })
 
   it('moves to a running worker without a failure or a delay', () => {
     expect(state.traffic).toMatchObject([{ worker: 'worker-2', failed: 0 }])

@@ -135,7 +135,7 @@ describe('A16 P12 malformed requests', () => {
     expect(({} as { polluted?: unknown }).polluted).toBeUndefined()
     const readyz = api.runTask(api.client.send({ method: 'GET', path: '/readyz' }))
     expect(readyz.body).toBe('ok')
-  }, 60_000)
+  })
 })
 
 const lastPanic = ({ sim }: ApiFixture) =>

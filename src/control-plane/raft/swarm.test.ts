@@ -585,7 +585,7 @@ function runSeed(seed: number, steps: number): Swarm {
 describe('a group with message loss, reordering, duplicates, partitions, crashes and membership changes', () => {
   const seeds = Number(process.env.RAFT_SEEDS ?? 250)
 
-  it(`R1–R17 R20 hold over ${seeds} seeds`, { timeout: 600_000 }, () => {
+  it(`R1–R17 R20 hold over ${seeds} seeds`, () => {
     let [committed, reads, terms, changes] = [0, 0, 0, 0]
     for (let seed = 1; seed <= seeds; seed++) {
       try {

@@ -91,18 +91,25 @@ class Watched {
     void this.engine.transport.send(request)
   }
 
-  /** Lets wall time pass. Returns what was shown meanwhile, and when the last of it ended. */
-  async watch(wallSeconds: number, onTick?: () => void) {
+  /** Lets wall time pass, and returns what was shown meanwhile. */
+  async watch(wallSeconds: number, onTick?: (ms: number) => void) {
     const from = this.shown.length
-    let lastSeconds = 0
     for (let ms = 0; ms < wallSeconds * 1000; ms += tickMs) {
       for (let turn = 0; turn < 3; turn++) await new Promise(setImmediate)
       vi.advanceTimersByTime(tickMs)
-      onTick?.()
+      onTick?.(ms)
+    }
+    return { shown: this.shown.slice(from) }
+  }
+
+  /** Like `watch`, and also returns when the last beat or skip ended. */
+  async measure(wallSeconds: number) {
+    let lastSeconds = 0
+    const { shown } = await this.watch(wallSeconds, (ms) => {
       const { beat, wait } = this.engine.driver.state().auto ?? {}
       if (beat || wait?.state === 'skipping') lastSeconds = ms / 1000
-    }
-    return { shown: this.shown.slice(from), lastSeconds }
+    })
+    return { shown, lastSeconds }
   }
 }
 
@@ -112,11 +119,11 @@ const web =
 it('shows an Apply, a rollout, a dead worker and a dead master in a few beats each', async () => {
   const run = await new Watched().start()
   run.run(web)
-  const applied = await run.watch(12)
+  const applied = await run.measure(12)
   run.run('kubectl set image deploy/web nginx=nginx:1.28')
-  const rolledOut = await run.watch(20)
+  const rolledOut = await run.measure(20)
   await run.perform({ type: 'powerOff', machine: run.nodeOfWeb })
-  const healed = await run.watch(30)
+  const healed = await run.measure(30)
   const { machine } = run.engine.driver.state().etcd.find(({ role }) => role === 'leader')!
   await run.perform({ type: 'powerOff', machine })
   const elected = await run.watch(25)
@@ -320,7 +327,7 @@ const seedCount = Number(process.env.KUBARIUM_AUTO_SEEDS ?? 1)
 
 describe.each(Object.entries(backgrounds))('random actions beside %s', (name, background) => {
   const seeds = Array.from({ length: seedCount }, (_, index) => name.length + 100 * index)
-  it.each(seeds)('are only paced, with seed %i', { timeout: 600_000 }, async (seed) => {
+  it.each(seeds)('are only paced, with seed %i', async (seed) => {
     const run = await new Watched({ seed }).start()
     const { causes } = run.engine.cluster.sim
     const decisions = recordDecisions(run.engine)
@@ -364,7 +371,6 @@ describe.each(Object.entries(backgrounds))('random actions beside %s', (name, ba
 
 it.each(Array.from({ length: seedCount + 1 }, (_, index) => index + 7))(
   'DG14: skips only while something is waiting, with seed %i',
-  { timeout: 600_000 },
   async (seed) => {
     const isCloud = seed % 3 === 0
     const options = { seed, masters: seed % 2 ? 1 : 3, storage: true, calls: true }

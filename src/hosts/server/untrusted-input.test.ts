@@ -57,7 +57,7 @@ beforeAll(async () => {
     await session.transport.send({ method: 'POST', path: `${namespace}/${resource}`, body })
   }
   await session.command([{ type: 'advance', by: '60s' }])
-}, 60_000)
+})
 
 afterAll(() => {
   session.close()

@@ -23,7 +23,7 @@ function recorded(): ReadonlyMap<string, string> {
  */
 describe('the captions of a demo', () => {
   const transcripts: string[] = []
-  it.each(demos)('$title', { timeout: 300_000 }, (demo) => {
+  it.each(demos)('$title', (demo) => {
     const runner = new DemoRunner(demo.spec)
     demo.play(runner)
     const text = [`# ${demo.title}`, ...runner.transcript()].join('\n')

@@ -48,7 +48,6 @@ const steps = [
 
 it.for(['real', 'simulated'])(
   'shares a release that the %s Helm installs',
-  { timeout: 120_000 },
   async (installer, { skip, onTestFinished }) => {
     skip(!helmPath, 'set HELM to the absolute path of Helm 4')
     const cluster = await serveCluster({ workers: 1 })

@@ -20,7 +20,7 @@ beforeAll(async () => {
     expect(status?.phase).toBe('Running')
   }
   await vi.waitFor(isRunning, { timeout: 20_000 })
-}, 60_000)
+})
 
 afterAll(() => cluster.close())
 

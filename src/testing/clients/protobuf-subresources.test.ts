@@ -28,7 +28,7 @@ beforeAll(async () => {
     expect(object).toMatchObject({ status: { phase: 'Running' } })
   }
   await vi.waitFor(isRunning, { timeout: 30_000 })
-}, 90_000)
+})
 
 afterAll(() => cluster.close())
 

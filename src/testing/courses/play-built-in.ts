@@ -24,7 +24,6 @@ const shardCount = 4
 const fullPlayInterval = 5
 /** How long a step may keep a learner waiting under Auto, on the bot's fake wall clock. */
 const waitSecondsMax = 30
-const lessonTimeoutMs = 300_000
 
 const hashOfText = (text: string): string =>
   createHash('sha256').update(text).digest('hex').slice(0, 12)
@@ -36,7 +35,7 @@ interface LessonCase extends Pick<LoadedLesson, 'path' | 'text'> {
 export function testLessons(lessons: readonly LessonCase[], seed: number): void {
   for (const lesson of lessons) {
     const title = `${lesson.path} passes the bot with seed ${seed}`
-    it(title, () => expectToPass(lesson, seed), lessonTimeoutMs)
+    it(title, () => expectToPass(lesson, seed))
   }
 }
 
@@ -95,14 +94,13 @@ export function isPlayedFully({ path, text }: LessonCase, index: number): boolea
   return isEdited || (minorVersion + index) % fullPlayInterval === 0
 }
 
-/** Tests every fourth lesson of the catalog. Shards are numbered from 1. */
-export function testShard(shard: number): void {
+/** Returns every fourth lesson of the catalog. Shards are numbered from 1. */
+export function lessonsOfShard(shard: number): readonly LessonCase[] {
   const cases = loadedLessons.map((lesson, index) => ({
     ...lesson,
     playsOnlyFirstSolutions: Boolean(process.env.CI) && !isPlayedFully(lesson, index),
   }))
-  testLessons(
-    cases.filter((_, index) => index % shardCount === shard - 1),
-    1,
-  )
+  return cases.filter((_, index) => index % shardCount === shard - 1)
 }
+
+export const testShard = (shard: number): void => testLessons(lessonsOfShard(shard), 1)

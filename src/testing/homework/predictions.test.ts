@@ -64,7 +64,7 @@ it('names the extra actions, and judges the prediction only after a retry', asyn
 
   tab.code.leaveLesson(tab.page)
   expect(shownIn(tab)).toEqual({ focus: [] })
-}, 300_000)
+})
 
 it("compares from the step's start if the link leaves out an earlier solution", async () => {
   const tab = await Tab.open(await encodeLessonHash({ lesson: { text }, hidesSolutions: true }))
@@ -75,4 +75,4 @@ it("compares from the step's start if the link leaves out an earlier solution", 
     type: 'differed',
     text: 'Not in the instructions: worker-2 was powered off.',
   })
-}, 300_000)
+})

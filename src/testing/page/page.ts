@@ -2,7 +2,12 @@ import { userEvent } from '@testing-library/user-event'
 import { expect } from 'vitest'
 import type { CommandResult, LabCommand } from '../../lab/commands/commands'
 import { parseDuration } from '../../lab/commands/duration'
-import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec/spec'
+import {
+  type ClusterSpec,
+  defaultSpec,
+  newClusterDefaults,
+  withoutAddOns,
+} from '../../lab/spec/spec'
 import type { Page } from '../../ui/session/owners/page'
 import type { Session } from '../../ui/session/owners/session'
 import type { RunStart } from '../../ui/session/runs/run-start'
@@ -20,7 +25,10 @@ const showTimeoutMs = 10_000
 const keyPressesMax = 80
 
 export interface RenderOptions {
-  /** Changes to the spec of a new visitor's cluster, whose seed is fixed. */
+  /**
+   * Changes to a new visitor's cluster, whose seed is fixed. It has only the add-ons that are named
+   * here, because they triple the time of a boot.
+   */
   readonly spec?: Partial<ClusterSpec>
   /** Changes to the first run, such as a `past` to replay. */
   readonly run?: Partial<RunStart>
@@ -48,7 +56,10 @@ export async function renderPage({
     localStorage.setItem(`kubarium.${name}`, JSON.stringify(value))
   }
   return new TestPage(
-    await loadPage({ spec: { ...defaultSpec, ...newClusterDefaults, ...spec }, ...run }),
+    await loadPage({
+      spec: { ...defaultSpec, ...newClusterDefaults, ...withoutAddOns, ...spec },
+      ...run,
+    }),
   )
 }
 

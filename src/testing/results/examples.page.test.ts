@@ -1,5 +1,6 @@
 // Applies each example over the demo. examples.txt has the results, and `-u` rewrites it.
 import { expect, it } from 'vitest'
+import { newClusterDefaults } from '../../lab/spec/spec'
 import { openExampleTab, requestEditorAction } from '../../ui/editor/editor-commands'
 import { examples } from '../../ui/editor/examples'
 import { beginFirstVisit } from '../../ui/welcome/welcome-state'
@@ -12,8 +13,11 @@ liveness impatient too-big anti-affinity gate failing-job job-deadline missing-c
 dead-webhook validating-policy exec-probe`.split(/\s/)
 const transcript: string[] = []
 
+const needsAddOns = /Ingress|Gateway|HorizontalPodAutoscaler|PersistentVolume|ReadWrite/
+
 it.each(examples)('DG11: $id ends with a result', async (example) => {
-  const page = await renderPage({ spec: { masters: 1 }, run: { isFirstVisit: true } })
+  const spec = { masters: 1, ...(needsAddOns.test(example.yaml) && newClusterDefaults) }
+  const page = await renderPage({ spec, run: { isFirstVisit: true } })
   beginFirstVisit(page.session)
   await page.until(() => expect(page.session.lab.get()?.traffic).toHaveLength(1), { every: '5s' })
   openExampleTab(page.owner, example)

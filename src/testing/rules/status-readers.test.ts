@@ -80,4 +80,4 @@ it('the page reads the status of objects only in ui/kinds', () => {
   )
   expect(outside).toEqual([])
   expect(inside).not.toEqual([])
-}, 180_000)
+})

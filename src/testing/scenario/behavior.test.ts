@@ -214,4 +214,4 @@ it(`ends each request once, and leaves nothing open, with seed ${seed}`, () => {
   const before = c.now
   run('kubectl delete pod -l "app in (web, api)"')
   expect(c.now - before).toBeLessThan(seconds(5))
-}, 240_000)
+})

@@ -89,7 +89,7 @@ describe('an app with a diamond, an optional call and a worker', () => {
       }),
     )
     c.perform({ type: 'startTraffic', from: 'outside', url: 'http://shop.default:8080/' })
-  }, 120_000)
+  })
 
   it("calls each link once, and needs no database's password", () => {
     const { status, hops = [] } = visit('shop')

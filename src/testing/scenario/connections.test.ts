@@ -47,7 +47,7 @@ spec:
   volumes: [{ name: config, configMap: { name: front } }]
   containers: [{ name: main, image: "nginx:1.22", volumeMounts: [{ name: config, mountPath: /etc/nginx/conf.d }] }]`)
   run('kubectl expose pod front --port=80; sleep 40')
-}, 120_000)
+})
 
 it('balances connections, and not requests', () => {
   expect(podCount('curl -s "who/?[1-20]"')).toBe(1)

@@ -29,7 +29,7 @@ kubectl run pg --image=postgres:15 --env=POSTGRES_PASSWORD=x --port=5432 --expos
 kubectl run my --image=mariadb:10.11 --env=MYSQL_ROOT_PASSWORD=x --env=MYSQL_USER=app --env=MYSQL_PASSWORD=x --port=3306 --expose -- --max_connections=3
 kubectl run redis --image=redis:7 --port=6379 --expose --override-type=strategic --overrides='${JSON.stringify({ spec })}' -- --maxclients 1
 sleep 60; kubectl exec client -- apk add postgresql-client mysql-client redis`)
-}, 120_000)
+})
 
 describe('PostgreSQL', () => {
   const hold = (login: string, count: number) =>

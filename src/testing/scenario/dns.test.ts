@@ -27,7 +27,7 @@ beforeAll(() => {
     () => availablePods(c, 'web').length === 2 && serversOf(c).every(isReady),
   )
   c.advance(seconds(5))
-}, 120_000)
+})
 
 it('nginx finds a new address only with a resolver, or after a reload', () => {
   const api = 'api.default.svc.cluster.local'

@@ -31,7 +31,7 @@ beforeAll(() => {
     () => availablePods(c, 'web').length === 2 && c.list(PODS).every(isReady),
   )
   c.advance(seconds(5))
-}, 120_000)
+})
 
 describe('a dual-stack cluster', () => {
   it('has nodes with a pod range and an address of each family', () => {

@@ -70,7 +70,7 @@ it("a request from the internet reaches an Ingress through the cloud's load bala
   const response = c.request('internet', 'http://menu.example.com/tea')
   expect(hopTexts(response)).toContainEqual(expect.stringMatching(/^The load balancer at 203/))
   expect(response).toMatchObject({ status: 200, body: 'tea\n' })
-}, 60_000)
+})
 
 describe('the trace of a request through an ingress controller', () => {
   let c: Scenario
@@ -91,7 +91,7 @@ describe('the trace of a request through an ingress controller', () => {
       () => !!c.get(GATEWAYS, 'default/site')?.status?.addresses?.length,
     )
     c.advance(seconds(5))
-  }, 60_000)
+  })
 
   it('shows the host lookup, the matching rule, the pod and the response', () => {
     const response = c.request('internet', 'http://menu.example.com/tea/green')

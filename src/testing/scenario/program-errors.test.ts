@@ -30,7 +30,7 @@ describe('an exception in a simulated program', () => {
     run('kubectl run web --image=nginx --port=80 --expose')
     run('kubectl run client --image=nicolaka/netshoot -- sleep 99999')
     c.until('the pods are ready', () => c.list(PODS, 'default').every(isReady))
-  }, 120_000)
+  })
 
   function expectCrash(namespace: string, prefix: string): void {
     c.advance(seconds(2))

@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest'
 import { seconds } from '../../sim/time'
 import { StoryRunner } from './story-runner'
 
-it('follows 1,000 pods in a few rows, and reads each step once', { timeout: 300_000 }, () => {
+it('follows 1,000 pods in a few rows, and reads each step once', () => {
   const runner = new StoryRunner({ masters: 1, workers: 12 })
   const { scenario, stories } = runner
   const { causes } = scenario.sim

@@ -56,7 +56,7 @@ const scripts: { readonly [name: string]: (runner: StoryRunner) => void } = {
   },
 }
 
-it.each(Object.entries(scripts))('the stories of %s', { timeout: 120_000 }, (name, play) => {
+it.each(Object.entries(scripts))('the stories of %s', (name, play) => {
   const runner = new StoryRunner()
   play(runner)
   const file = new URL(`./testdata/${name}.txt`, import.meta.url)

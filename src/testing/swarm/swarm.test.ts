@@ -18,9 +18,12 @@ const regressionSeeds = [5157, 20048, 30000, 30070, 30356]
 const cloudSeeds = [1, 30, 36]
 const seeds = [...Array.from({ length: 5 }, (_, i) => i + 1), ...regressionSeeds]
 
+const traceHashBySeed = new Map<number, string>()
+
 describe('a cluster after random faults', () => {
   it.each(seeds)('converges and keeps every invariant, seed %i', (seed) => {
-    const { revisions } = runSeed(seed)
+    const { revisions, traceHash } = runSeed(seed)
+    traceHashBySeed.set(seed, traceHash)
     expect(revisions).toBeGreaterThan(200)
   })
 
@@ -32,6 +35,6 @@ describe('a cluster after random faults', () => {
   )
 
   it('K2: produces the same trace twice from one seed', () => {
-    expect(runSeed(4).traceHash).toBe(runSeed(4).traceHash)
+    expect(runSeed(4).traceHash).toBe(traceHashBySeed.get(4) ?? runSeed(4).traceHash)
   })
 })

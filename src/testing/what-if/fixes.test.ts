@@ -69,7 +69,7 @@ it.each<[readonly ChangeKind[], Case, string]>([
   [['replicas', 'spread', 'probe', 'pre-stop'], { app: web(), only: 'drain' }, drain(node)],
   [
     ['min replicas', 'spread'],
-    { app: web({ container: careful }) + autoscaler, only: 'power-off' },
+    { app: web({ container: careful }) + autoscaler, only: 'power-off', spec: { metrics: true } },
     `lab powerOff --machine ${node}`,
   ],
   [
@@ -137,7 +137,12 @@ it.each<[string, ChangeKind]>([
   const container = 'env: [{name: POSTGRES_PASSWORD, value: x}],'
   const app = web() + tier('db', { image: 'postgres:16', port: 5432, container })
   const only = 'delete-pod/default/Deployment/db'
-  const { engine } = await acceptFix(['volume', strategy], { app, only, apply })
+  const { engine } = await acceptFix(['volume', strategy], {
+    app,
+    only,
+    apply,
+    spec: { storage: true },
+  })
   const sql = (text: string) =>
     type(engine, `kubectl exec deploy/db -- psql -U postgres -c '${text}'`)
   await sql('create table notes (id int); insert into notes values (4711)')

@@ -2,7 +2,12 @@
 import { Engine } from '../../hosts/engine/engine'
 import { replyTo } from '../../hosts/engine/trial-engine'
 import type { RunHistory } from '../../lab/runs/run'
-import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec/spec'
+import {
+  type ClusterSpec,
+  defaultSpec,
+  newClusterDefaults,
+  withoutAddOns,
+} from '../../lab/spec/spec'
 import { Pool } from '../../what-if/pool'
 import type { Report } from '../../what-if/report'
 import { type ReportOptions, runReport } from '../../what-if/run-report'
@@ -10,12 +15,13 @@ import { type ReportOptions, runReport } from '../../what-if/run-report'
 /** The options of a tier that visitors can reach. */
 export const exposed = { service: 'type: NodePort,' }
 /** The spec of a cluster that boots quickly. */
-export const small = { masters: 1, zones: [] }
+export const small = { masters: 1, zones: [], storage: true }
 
 export const localPool = (): Pool => new Pool(() => ({ run: replyTo, close() {} }), 1)
 
+/** The cluster has only the add-ons that `changes` names, because every trial boots it again. */
 export function startEngine(changes: Partial<ClusterSpec> = {}, past?: RunHistory): Engine {
-  const spec = { ...defaultSpec, ...newClusterDefaults, ...changes }
+  const spec = { ...defaultSpec, ...newClusterDefaults, ...withoutAddOns, ...changes }
   const onFailure = (message: string) => {
     throw new Error(message)
   }

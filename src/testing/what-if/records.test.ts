@@ -7,7 +7,7 @@ import { AppObjects } from '../../what-if/trials/app-objects'
 import { readRecords, writeRecords } from '../../what-if/trials/data/records'
 import { findSharedDirectories } from '../../what-if/trials/data/shared-directory'
 import { PodHistory } from '../../what-if/trials/pod-history'
-import { startApp, startEngine, tier, type } from './local-pool'
+import { small, startApp, startEngine, tier, type } from './local-pool'
 
 interface Options {
   readonly env?: string
@@ -125,7 +125,7 @@ describe('after all pods are deleted in a replay', () => {
   let result: Awaited<ReturnType<typeof experiment>>
   beforeAll(async () => {
     const app = cases.map(([image, port, options], i) => store(`s${i}`, [image, port], options))
-    const first = await startApp(settings + app.join(''), { masters: 1, zones: [] })
+    const first = await startApp(settings + app.join(''), small)
     await write(first)
     stores = await write(first)
     const { spec, inputs, time } = await first.run()
@@ -134,7 +134,7 @@ describe('after all pods are deleted in a replay', () => {
     await engine.booted
     result = await experiment(engine, stores, 'kubectl delete pods --all')
     engine.close()
-  }, 120_000)
+  })
 
   it.each(cases.map((row, i) => [...row, i] as const))('%s:%i with %j: %s', (...row) => {
     const {
@@ -154,7 +154,7 @@ describe('after all pods are deleted in a replay', () => {
 describe('databases that start on one worker', () => {
   let engine: Engine
   beforeAll(async () => {
-    engine = await startApp(settings, { masters: 1, workers: 2, zones: [] })
+    engine = await startApp(settings, { ...small, workers: 2 })
     const text = [
       `{apiVersion: v1, kind: PersistentVolume, metadata: {name: local}, spec: {storageClassName: manual,
         accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, hostPath: {path: /mnt/data}}}\n`,
@@ -191,7 +191,7 @@ describe('databases that start on one worker', () => {
 })
 
 it('writes files where stand-ins replace known images, as in the copy of a real cluster', async () => {
-  const engine = await startApp(settings, { masters: 1, workers: 1, zones: [] })
+  const engine = await startApp(settings, { ...small, workers: 1 })
   const image = ['postgres:16', 5432] as const
   const text = store('a', image, pg) + store('b', image, pgData)
   await engine.command([

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { appFileName } from '../../lab/inspections/charts'
-import { withoutAddOns } from '../../lab/spec/spec'
 import { renderPage } from '../../testing/page/page'
 import { editCall } from '../commands/workloads/call-actions'
 import { openChartFile } from '../editor/chart/chart-tabs'
@@ -47,7 +46,7 @@ spec:
 
 it("explains a call, and edits it in another of an app's files", async () => {
   const settings = { arrangement: 'app' }
-  const page = await renderPage({ spec: { ...withoutAddOns, masters: 1, workers: 1 }, settings })
+  const page = await renderPage({ spec: { masters: 1, workers: 1 }, settings })
   const { session } = page
   const addCall = async () => {
     const to = { id: 'Service default/db', namespace: 'default', name: 'db' }

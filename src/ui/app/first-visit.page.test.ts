@@ -1,6 +1,7 @@
 // The demo app of a first visit: its guide, and when it makes way.
 
 import { afterEach, expect, it, vi } from 'vitest'
+import { newClusterDefaults } from '../../lab/spec/spec'
 import { demoFile, demoManifest } from '../../lessons/demo/manifest'
 import { clearBrowserStorage, closePage } from '../../testing/page/lifecycle'
 import { web } from '../../testing/page/manifests'
@@ -47,7 +48,7 @@ async function type(page: TestPage, line: string): Promise<string> {
 }
 
 it('leads through a worker, two masters and the replicas, once', async () => {
-  const page = await firstVisit({ masters: 3, workers: 3 })
+  const page = await firstVisit({ ...newClusterDefaults, masters: 3, workers: 3 })
   const press = () => page.click(page.select('[data-bubble]'))
   const untilStep = (id: string) =>
     page.until(() => expect(stepOf(page)).toBe(id), { every: '30s', within: '10m' })
@@ -180,7 +181,7 @@ it('leaves with one caption before an Apply that creates a workload, and moves i
 })
 
 it("starts an example's visitors at its rate, also without a demo and beside another app", async () => {
-  const page = await renderPage({ spec: { masters: 1, workers: 2 } })
+  const page = await renderPage({ spec: { masters: 1, workers: 2, metrics: true } })
   for (const [id, perSecond] of [
     ['canary', 10],
     ['autoscaler', 5],

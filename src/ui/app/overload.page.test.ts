@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { withoutAddOns } from '../../lab/spec/spec'
 import { renderPage } from '../../testing/page/page'
 import { activeTab, tabsStore } from '../editor/tabs/tabs'
 
@@ -21,7 +20,7 @@ const app = (behavior: string) =>
   `${tier('web', 'kubarium.io/calls: api')}---${tier('api', `kubarium.io/behavior: "${behavior}"`)}`
 
 it('makes the back tier heavy in Details, and names it as the bottleneck', async () => {
-  const spec = { ...withoutAddOns, masters: 1, workers: 1 }
+  const spec = { masters: 1, workers: 1 }
   const page = await renderPage({ spec, settings: { arrangement: 'app' } })
   const text = () => activeTab(tabsStore(page.owner).getState()).text
   const send = (perSecond: number) =>

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { withoutAddOns } from '../../lab/spec/spec'
 import { renderPage } from '../../testing/page/page'
 import { setExercise } from '../session/teaching/spoilers'
 
@@ -15,7 +14,7 @@ spec:
 {apiVersion: v1, kind: Service, metadata: {name: ${name}}, spec: {type: ${type}, selector: {app: ${name}}, ports: [{port: 80}]}}
 ---`
 
-const render = () => renderPage({ spec: { ...withoutAddOns, masters: 1, workers: 2 } })
+const render = () => renderPage({ spec: { masters: 1, workers: 2 } })
 
 it('visitors of a node port outlive worker-1, unless they were sent to that machine', async () => {
   const page = await render()
@@ -57,7 +56,7 @@ it("a visit from inside also requests nginx's proxied paths, and fails with them
 
 it('App shows no false red, drift or unapplied Job, and the list names a foreign class', async () => {
   const page = await renderPage({
-    spec: { ...withoutAddOns, ingress: true, masters: 1, workers: 1 },
+    spec: { ingress: true, masters: 1, workers: 1 },
   })
   await page.advance('40s')
   const pod =

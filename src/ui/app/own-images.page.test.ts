@@ -1,5 +1,4 @@
 import { beforeEach, expect, it } from 'vitest'
-import { withoutAddOns } from '../../lab/spec/spec'
 import { web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
 
@@ -14,7 +13,7 @@ async function submit(input: HTMLElement, text: string): Promise<void> {
 }
 
 beforeEach(async () => {
-  page = await renderPage({ spec: { ...withoutAddOns, masters: 1, workers: 1 } })
+  page = await renderPage({ spec: { masters: 1, workers: 1 } })
 })
 
 it("a user's own image fails to pull until it is described, and then serves requests", async () => {

@@ -9,6 +9,7 @@ import { inflateRawSync } from 'node:zlib'
 import { createStore, getMany, setMany } from 'idb-keyval'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { Engine } from '../../hosts/engine/engine'
+import { jsonEqual } from '../../std/json-equal'
 import { User } from '../../testing/stored/user'
 import { decodeRunHash } from '../runs/link'
 import { readRun } from '../runs/run-files'
@@ -94,8 +95,13 @@ describe.each([
   /** The sample is restored, and not replayed, even while the engine is the one that recorded it. */
   const withOtherEngine = (text: string) => text.replaceAll(engine, 'an earlier one')
 
+  /** A file, a link and the browser's storage may hold the same run, which is then restored once. */
+  const restoredRuns: object[] = []
+
   async function expectWhole({ spec, past, note }: RunStart): Promise<void> {
     expect(note).toBe(expected.task)
+    if (restoredRuns.some((run) => jsonEqual(run, { spec, past }))) return
+    restoredRuns.push({ spec, past })
     const session = new Engine({ spec, past, speed: 0, onFailure: (why) => expect.fail(why) })
     await session.booted
     expect((await session.restoreReport())?.problems).toEqual([])

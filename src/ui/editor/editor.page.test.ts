@@ -1,5 +1,4 @@
 import { expect, it, vi } from 'vitest'
-import { withoutAddOns } from '../../lab/spec/spec'
 import { web } from '../../testing/page/manifests'
 import { renderPage } from '../../testing/page/page'
 import { graphOf } from '../kinds/graph/source'
@@ -7,7 +6,7 @@ import { select } from '../session/view/ui-state'
 import { applyFailureStore } from '../session/work/apply-failure'
 
 it('offers a failed Apply until its text changes, and quotes the line at fault', async () => {
-  const page = await renderPage({ spec: { ...withoutAddOns, masters: 1 } })
+  const page = await renderPage({ spec: { masters: 1 } })
   const failure = () => applyFailureStore(page.session).getState().failure?.sentence
   await page.apply(web(-1, 'nginx:1.27'))
   await page.until(() => expect(failure()).toBe('Apply failed for 1 of 2 objects in web.yaml.'))
@@ -35,7 +34,7 @@ it('offers a failed Apply until its text changes, and quotes the line at fault',
 })
 
 it('opens a manifest that is pasted on the stage, and names tabs after pasted apps', async () => {
-  const page = await renderPage({ spec: { ...withoutAddOns, masters: 1 } })
+  const page = await renderPage({ spec: { masters: 1 } })
   const names = () => page.all('tab').map(({ dataset }) => dataset.name)
   const app = (name: string) =>
     `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n---\n${web(1, 'nginx').replaceAll('web', name)}`
@@ -65,7 +64,7 @@ it('opens a manifest that is pasted on the stage, and names tabs after pasted ap
 })
 
 it('corrects a misspelled selector and field by a button, with Undo', async () => {
-  const page = await renderPage({ spec: { ...withoutAddOns, masters: 1 } })
+  const page = await renderPage({ spec: { masters: 1 } })
   const text = () => page.get('editor').querySelector('textarea')!.value
   const right = web(1, 'nginx')
   const wrong = right.replace(/(kind: Service[\s\S]*app: )web/, '$1wbe')

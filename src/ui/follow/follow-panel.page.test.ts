@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest'
-import { withoutAddOns } from '../../lab/spec/spec'
 import { web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
 
-const spec = { ...withoutAddOns, masters: 1 }
+const spec = { masters: 1 }
 
 let page: TestPage
 

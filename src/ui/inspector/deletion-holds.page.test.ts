@@ -1,11 +1,10 @@
 import { expect, it } from 'vitest'
-import { withoutAddOns } from '../../lab/spec/spec'
 import { octopus } from '../../testing/page/manifests'
 import { renderPage } from '../../testing/page/page'
 import { textOf } from '../../testing/page/queries'
 
 it('shows a custom resource, and removes the finalizer that blocks its deletion', async () => {
-  const page = await renderPage({ spec: { ...withoutAddOns, masters: 1, workers: 1 } })
+  const page = await renderPage({ spec: { masters: 1, workers: 1 } })
   const chip = () => page.get('workload', { kind: 'Octopus' })
   await page.apply(octopus)
   await page.until(() => expect(textOf(chip())).toContain('Arms 8'))

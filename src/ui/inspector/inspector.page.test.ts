@@ -217,7 +217,8 @@ describe('machines', () => {
   beforeAll(async () => {
     await start()
     await page.apply(web(3, 'nginx:1.27'))
-    await page.settle()
+    // By then, each kubelet has renewed its Lease.
+    await page.advance('15s')
   })
 
   it("shows a component's job and latest actions, kills it, and asks why", async () => {

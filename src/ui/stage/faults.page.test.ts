@@ -8,8 +8,8 @@ async function type(page: TestPage, line: string, wait = '12s'): Promise<void> {
   await page.advance(wait)
 }
 
-async function openVisitedApp(): Promise<TestPage> {
-  const page = await renderPage({ spec: { masters: 1 } })
+async function openVisitedApp({ ingress = false } = {}): Promise<TestPage> {
+  const page = await renderPage({ spec: { masters: 1, ingress } })
   await page.apply(demoManifest)
   await page.advance('30s')
   await page.click('visitors-toggle')
@@ -17,7 +17,7 @@ async function openVisitedApp(): Promise<TestPage> {
 }
 
 it('offers to move visitors whose node port, name or host is gone', async () => {
-  const page = await openVisitedApp()
+  const page = await openVisitedApp({ ingress: true })
   const expectMove = async (address: string) => {
     expect(page.text('visitors')).toContain('Address gone')
     await page.click(page.role('button', `Move to ${address}`))
@@ -64,7 +64,7 @@ it("marks no pod on a healthy worker for another worker's slow links", async () 
 })
 
 it('marks an Ingress with a wrong port, and a pod whose lookup failed', async () => {
-  const page = await openVisitedApp()
+  const page = await openVisitedApp({ ingress: true })
   await type(page, 'kubectl create ingress shop --rule="shop.example.com/*=welcome:8080"')
   expect(page.within('gate').select('.pill-problem').textContent).toContain('8080')
   await type(page, 'kubectl run client --image=curlimages/curl --command -- sleep 600')

@@ -1,5 +1,4 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { withoutAddOns } from '../../lab/spec/spec'
 import { web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
 import { textOf } from '../../testing/page/queries'
@@ -17,7 +16,7 @@ const sockets = () =>
 
 describe('with three pods', () => {
   beforeEach(async () => {
-    page = await renderPage({ spec: { ...withoutAddOns, masters: 1 } })
+    page = await renderPage({ spec: { masters: 1 } })
     await page.apply(web(3, 'nginx:1.27'))
     await page.settle()
   })
@@ -135,7 +134,7 @@ describe('with three pods', () => {
 })
 
 it("a network split by keyboard draws one line with each side's votes, and can be healed", async () => {
-  page = await renderPage({ spec: withoutAddOns })
+  page = await renderPage()
   const sides = () => textOf(page.within('action-dialog').role('status'))
   await page.press('{Control>}k{/Control}')
   await page.fill(page.within('palette').role('combobox'), 'partition')
@@ -162,7 +161,7 @@ it("a network split by keyboard draws one line with each side's votes, and can b
 })
 
 it('gives each workload of a large app a row, and leads to those that are out of view', async () => {
-  page = await renderPage({ spec: { ...withoutAddOns, masters: 1 } })
+  page = await renderPage({ spec: { masters: 1 } })
   const names = ['web', ...Array.from({ length: 27 }, (_, index) => `part-${index + 10}`)]
   const shown = () => page.all('deployment').map(({ dataset }) => dataset.name)
   const manifestOf = (name: string, index: number) =>

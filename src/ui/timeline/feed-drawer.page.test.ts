@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { withoutAddOns } from '../../lab/spec/spec'
 import { normalizeCaptions } from '../../testing/captions/normalize-captions'
 import { web } from '../../testing/page/manifests'
 import { renderPage } from '../../testing/page/page'
@@ -22,7 +21,7 @@ function maskCaption(sentence: string): string {
 }
 
 it("lists and copies the recorded captions when the user plays a demo from the stage's menus", async () => {
-  const page = await renderPage({ spec: withoutAddOns })
+  const page = await renderPage()
   await page.choose('page-menu-toggle', 'events')
   await page.apply(web(6, 'nginx:1.27'))
   await page.advance('1m')

@@ -66,7 +66,7 @@ describe('ingress-nginx', () => {
   beforeAll(() => {
     c = scenario({ masters: 1, workers: 1, ingress: true })
     c.boot()
-  }, 120_000)
+  })
 
   it('publishes the address of an Ingress, routes by path, and writes events and an access log', () => {
     c.apply(menu)

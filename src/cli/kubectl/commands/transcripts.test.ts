@@ -36,5 +36,5 @@ for (const file of readdirSync(transcriptDirectory)) {
       const errors = stderr.replace(/^(?=.)/gm, '! ')
       expect(stdout + errors + (exitCode === 0 ? '' : `= ${exitCode}\n`), line).toBe(expected)
     }
-  }, 60_000)
+  })
 }

@@ -136,4 +136,4 @@ it('writes hints into the slices of a Service with topology-mode Auto', () => {
   expect(hintsOf()).toEqual([true, true, true, true])
   const reasons = lab.list(EVENTS, 'default').map(({ reason }) => reason)
   expect(reasons).toContain('TopologyAwareHintsEnabled')
-}, 60_000)
+})

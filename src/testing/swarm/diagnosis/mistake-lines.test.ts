@@ -12,7 +12,7 @@ import { runMistakes } from './run-mistakes'
 let found: { cases: readonly Planted[]; diagnosis: Diagnosis }
 beforeAll(() => {
   runMistakes(1, undefined, (cases, diagnosis) => (found = { cases, diagnosis }))
-}, 600_000)
+})
 
 const block = (value: unknown) => stringify(value, { lineWidth: 0, aliasDuplicateObjects: false })
 const styles: Record<string, (object: KubeObject & { spec?: object }) => string> = {

@@ -14,14 +14,10 @@ describe('a bug injected into the engine', () => {
     expect(applyEdit(mutant)).toContain(mutant.by)
   })
 
-  it.each(selected)(
-    '$name: is caught',
-    { timeout: 300_000 },
-    async ({ suite, test, expectedFailure, ...edit }) => {
-      const failure = await firstFailure(await bundleMutant(suite, edit), test)
-      expect(failure ?? 'no failure').toMatch(expectedFailure)
-    },
-  )
+  it.each(selected)('$name: is caught', async ({ suite, test, expectedFailure, ...edit }) => {
+    const failure = await firstFailure(await bundleMutant(suite, edit), test)
+    expect(failure ?? 'no failure').toMatch(expectedFailure)
+  })
 
   it('is the cause of the failure: the suite passes without it', async () => {
     const bundle = await bundleMutant('testing/checkers/etcd-registers.test.ts', undefined)

@@ -19,7 +19,7 @@ beforeAll(async () => {
     expect(pod).toMatchObject({ status: { phase: 'Running' } })
   }
   await vi.waitFor(isRunning, { timeout: 30_000 })
-}, 90_000)
+})
 
 afterAll(() => cluster.close())
 

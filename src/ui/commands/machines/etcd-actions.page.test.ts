@@ -1,10 +1,9 @@
 import { expect, it } from 'vitest'
-import { withoutAddOns } from '../../../lab/spec/spec'
 import { web } from '../../../testing/page/manifests'
 import { renderPage } from '../../../testing/page/page'
 
 it('Restore brings back a Deployment that was deleted after Back up', async () => {
-  const page = await renderPage({ spec: { ...withoutAddOns, workers: 1 } })
+  const page = await renderPage({ spec: { workers: 1 } })
   const inspectEtcd = () => page.click(page.select('[data-subject="component:master-1/etcd"]'))
   await page.apply(web(3, 'nginx:1.27'))
   await page.settle()

@@ -1,10 +1,9 @@
 import { expect, it, vi } from 'vitest'
-import { withoutAddOns } from '../../../lab/spec/spec'
 import { web } from '../../../testing/page/manifests'
 import { renderPage } from '../../../testing/page/page'
 import { setExercise } from '../../session/teaching/spoilers'
 
-const spec = { ...withoutAddOns, masters: 1 }
+const spec = { masters: 1 }
 const manifest = web(3, 'nginx:1.27')
 
 it('notes the state, an edit and a cause, but nothing stale and nothing in an exercise', async () => {

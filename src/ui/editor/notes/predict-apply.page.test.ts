@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { withoutAddOns } from '../../../lab/spec/spec'
 import { web } from '../../../testing/page/manifests'
 import { renderPage } from '../../../testing/page/page'
 import { objectsOf } from '../../../testing/scenario/manifest'
@@ -7,7 +6,7 @@ import { openMoment, recordMoment } from '../../session/moments/recorded-session
 import { predictApply } from './predict-apply'
 
 it('predicts in the present and the past, without changing or replaying the run', async () => {
-  const page = await renderPage({ spec: { ...withoutAddOns, masters: 1 } })
+  const page = await renderPage({ spec: { masters: 1 } })
   await page.apply(web(3, 'nginx:1.27'))
   await page.untilReady('web', 3)
   await page.command({ type: 'speed', speed: 0 })

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { withoutAddOns } from '../../../lab/spec/spec'
 import { millis, seconds } from '../../../sim/time'
 import { web } from '../../../testing/page/manifests'
 import { renderPage } from '../../../testing/page/page'
@@ -12,7 +11,7 @@ const app = web(1, 'registry.k8s.io/hpa-example').replace(
 )
 
 it('shows how traffic adds pods until the latency falls, and when they are removed', async () => {
-  const page = await renderPage({ spec: { ...withoutAddOns, metrics: true, masters: 1 } })
+  const page = await renderPage({ spec: { metrics: true, masters: 1 } })
   const autoscaler = () => page.get('workload', { kind: 'HorizontalPodAutoscaler' })
   const readyReplicas = () => Number(page.get('deployment').dataset.ready)
   const latency = () => Number(page.within('inspector').get('latency').dataset.micros)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type ClusterSpec, withoutAddOns } from '../../../lab/spec/spec'
+import type { ClusterSpec } from '../../../lab/spec/spec'
 import { web } from '../../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../../testing/page/page'
 
@@ -49,7 +49,7 @@ async function sendFrom(source: string): Promise<void> {
 }
 
 async function openWithTwoPods(spec?: Partial<ClusterSpec>): Promise<void> {
-  page = await renderPage({ spec: { ...withoutAddOns, masters: 1, workers: 2, ...spec } })
+  page = await renderPage({ spec: { masters: 1, workers: 2, ...spec } })
   await page.apply(web(2, 'nginx:1.27'))
   await page.advance('30s')
 }

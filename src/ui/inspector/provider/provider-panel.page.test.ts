@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { withoutAddOns } from '../../../lab/spec/spec'
 import { web } from '../../../testing/page/manifests'
 import { renderPage } from '../../../testing/page/page'
 
@@ -13,7 +12,7 @@ const cpuHeavyWeb = (replicas: number) =>
   )
 
 it("shows a new cloud cluster's load balancer, and a stopped and a deleted instance", async () => {
-  const page = await renderPage({ spec: { ...withoutAddOns, masters: 1 } })
+  const page = await renderPage({ spec: { masters: 1 } })
   const balancer = () => page.texts('balancer').find((text) => text.includes('web'))
   expect(page.has('provider')).toBe(false)
   await page.press('n')
@@ -56,7 +55,7 @@ it("shows a new cloud cluster's load balancer, and a stopped and a deleted insta
 
 it('throttles and restores the API, and shows the workers that the autoscaler adds and removes', async () => {
   const page = await renderPage({
-    spec: { ...withoutAddOns, provider: 'cloud', masters: 1, workers: 1 },
+    spec: { provider: 'cloud', masters: 1, workers: 1 },
   })
   const workers = () => page.all('machine', { role: 'worker' })
   await page.act(page.get('provider'), 'Throttle API')

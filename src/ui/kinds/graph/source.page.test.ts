@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { newClusterDefaults } from '../../../lab/spec/spec'
 import shop from '../../../testing/fixtures/shop.yaml?raw'
 import { renderPage } from '../../../testing/page/page'
 import { setExercise } from '../../session/teaching/spoilers'
@@ -7,7 +8,10 @@ import { graphOf } from './source'
 
 it('follows a manifest from the editor into the cluster', async () => {
   const settings = { twinOpen: true, twinTab: 'relations' }
-  const page = await renderPage({ spec: { masters: 1, provider: 'metallb' }, settings })
+  const page = await renderPage({
+    spec: { masters: 1, provider: 'metallb', ...newClusterDefaults },
+    settings,
+  })
   const { declared, rows, cursorNode } = graphOf(page.session)
   const idsOf = (presence: string) =>
     declared.get().nodes.flatMap((node) => (node.presence === presence ? node.id : []))

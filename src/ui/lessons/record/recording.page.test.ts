@@ -1,4 +1,5 @@
 import { expect, it, vi } from 'vitest'
+import { newClusterDefaults } from '../../../lab/spec/spec'
 import { playLesson } from '../../../testing/courses/play-lesson'
 import { renderPage, type TestPage } from '../../../testing/page/page'
 
@@ -19,8 +20,10 @@ async function endStep(page: TestPage, next: number): Promise<void> {
   await untilBarHas(page, new RegExp(`step ${next}.*Do what`))
 }
 
+const singlePreset = { ...newClusterDefaults, masters: 1 }
+
 it('records three steps across a reload, and writes a lesson that the bot passes', async () => {
-  const page = await renderPage({ spec: { masters: 1 } })
+  const page = await renderPage({ spec: singlePreset })
   await page.choose('page-menu-toggle', 'record-lesson')
   await untilBarHas(page, /step 1.*Do what/)
   await page.apply(app(2))
@@ -50,7 +53,7 @@ it('records three steps across a reload, and writes a lesson that the bot passes
 })
 
 it('records gestures as their commands, and a burst as its last one', async () => {
-  const page = await renderPage({ spec: { masters: 1 } })
+  const page = await renderPage({ spec: singlePreset })
   await page.choose('page-menu-toggle', 'record-lesson')
   await untilBarHas(page, /step 1.*Do what/)
   await page.apply(app(2))
@@ -69,7 +72,7 @@ it('records gestures as their commands, and a burst as its last one', async () =
 })
 
 it('stops a slow rehearsal, and keeps the recording', async () => {
-  const page = await renderPage({ spec: { masters: 1 } })
+  const page = await renderPage({ spec: singlePreset })
   await page.choose('page-menu-toggle', 'record-lesson')
   await untilBarHas(page, /step 1.*Do what/)
   await page.apply(app(1))
@@ -86,7 +89,7 @@ it('stops a slow rehearsal, and keeps the recording', async () => {
 })
 
 it('refuses a cluster that no preset has, and can be cancelled', async () => {
-  const page = await renderPage({ spec: { masters: 1, workers: 1 } })
+  const page = await renderPage({ spec: { ...singlePreset, workers: 1 } })
   await page.choose('page-menu-toggle', 'record-lesson')
   await untilBarHas(page, /Can't record.*starts from a preset/)
   await page.click(page.role('button', 'Cancel'))

@@ -1,5 +1,4 @@
 import { beforeEach, expect, it } from 'vitest'
-import { withoutAddOns } from '../../../lab/spec/spec'
 import { web } from '../../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../../testing/page/page'
 
@@ -48,7 +47,7 @@ async function rollOut(image: string): Promise<void> {
 }
 
 beforeEach(async () => {
-  page = await renderPage({ spec: { ...withoutAddOns, masters: 1, workers: 2 } })
+  page = await renderPage({ spec: { masters: 1, workers: 2 } })
   await rollOut('nginx:1.27')
   await page.press('a', document.body)
 })

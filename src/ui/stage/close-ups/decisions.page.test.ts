@@ -2,12 +2,11 @@
 import { expect, it } from 'vitest'
 import type { PodInspection } from '../../../lab/inspections/inspection'
 import type { CloseUp } from '../../../lab/lessons/stage-direction'
-import { withoutAddOns } from '../../../lab/spec/spec'
 import { renderPage } from '../../../testing/page/page'
 import { openCloseUp } from '../../session/view/direction-state'
 
 async function start(kind: CloseUp['kind']) {
-  const page = await renderPage({ spec: { ...withoutAddOns, masters: 1 } })
+  const page = await renderPage({ spec: { masters: 1 } })
   const run = async (line: string, duration = '5s') => {
     await page.command({ type: 'typeLine', session: 'test', line })
     await page.advance(duration)

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { withoutAddOns } from '../../../lab/spec/spec'
 import { renderPage } from '../../../testing/page/page'
 
 const database = `apiVersion: v1
@@ -30,7 +29,7 @@ spec:
 `
 
 it('shows a disk as stuck on a lost worker, until the user marks the worker out of service', async () => {
-  const page = await renderPage({ spec: { ...withoutAddOns, storage: true, masters: 1 } })
+  const page = await renderPage({ spec: { storage: true, masters: 1 } })
   const disk = () => page.get('disk', { name: 'data' })
   await page.apply(database)
   await page.advance('1m')

@@ -1,10 +1,11 @@
 import { fireEvent } from '@testing-library/dom'
 import { expect, it } from 'vitest'
+import { newClusterDefaults } from '../../../lab/spec/spec'
 import shop from '../../../testing/fixtures/shop.yaml?raw'
 import { renderPage } from '../../../testing/page/page'
 
 it("shows a shop's visitors at the engine's rates, and where their requests fail", async () => {
-  const page = await renderPage({ spec: { masters: 1 } })
+  const page = await renderPage({ spec: { ...newClusterDefaults, masters: 1 } })
   expect(page.has('visitors')).toBe(false)
   await page.apply(shop)
   await page.advance('2m')

@@ -1,7 +1,6 @@
 // Compares the close-up, the stories and the captions of a user's controller with what it did.
 import { expect, it } from 'vitest'
 import { controllerImage } from '../../../../lab/inspections/scripts'
-import { withoutAddOns } from '../../../../lab/spec/spec'
 import { renderPage } from '../../../../testing/page/page'
 import { openCloseUp } from '../../../session/view/direction-state'
 
@@ -31,7 +30,7 @@ const deployment = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: ope
       volumeMounts: [{name: code, mountPath: /code}]}]}}}}`
 
 it('shows a script as it starts, fails over, throws, loops and stops', async () => {
-  const page = await renderPage({ spec: { ...withoutAddOns, masters: 1, workers: 1 } })
+  const page = await renderPage({ spec: { masters: 1, workers: 1 } })
   const { lab } = page.session.engine
   const run = async (line: string, duration = '2s') => {
     await page.command({ type: 'typeLine', session: 'test', line })
