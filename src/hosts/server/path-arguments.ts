@@ -1,6 +1,7 @@
 // Expands the wildcards and folders among a command's paths. Windows' shells expand no wildcard.
 import fs from 'node:fs'
 import path from 'node:path'
+import { globMatcher } from '../../std/regex/glob'
 import { isClutter } from '../../transfer/app/paths'
 import { CommandError, UsageError } from './command-line'
 import { printable } from './lesson-files'
@@ -32,16 +33,12 @@ function readFolder(folder: string, cwd: string): readonly fs.Dirent[] {
 function findMatches(pattern: string, cwd: string): readonly string[] {
   if (fs.existsSync(path.resolve(cwd, pattern))) return [pattern]
   if (!/[*?]/.test(pattern)) return []
-  const source = path
-    .basename(pattern)
-    .replace(/[^\w*?]/g, (character) => (character < '\x80' ? `\\${character}` : character))
-    .replace(/[*?]/g, (wildcard) => (wildcard === '*' ? '.*' : '.'))
-  const name = new RegExp(`^${source}$`, 'i')
+  const isMatch = globMatcher(path.basename(pattern).toLowerCase())
   return findMatches(path.dirname(pattern), cwd)
     .filter((folder) => isFolder(path.resolve(cwd, folder)))
     .flatMap((folder) =>
       readFolder(folder, cwd)
-        .filter((entry) => name.test(entry.name))
+        .filter((entry) => isMatch(entry.name.toLowerCase()))
         .map((entry) => path.join(folder, entry.name)),
     )
 }
