@@ -1,5 +1,3 @@
-// The experiments in the quick tier. The others are in `experiments.test.ts`.
-
 import { expect, it } from 'vitest'
 import { exposed, reportOn, small, startApp, tier } from './local-pool'
 
