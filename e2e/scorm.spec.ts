@@ -14,7 +14,7 @@ kubectl create configmap ${name}
 ~~~
 - It exists \`get('configmaps').items.exists(c, c.metadata.name == '${name}')\`
 `
-const lesson = `# Two maps\n### Start: single\n${step('one')}${step('two')}`
+const lesson = `# Two maps\n### Start: minikube\n${step('one')}${step('two')}`
 const isPackagePage = ({ pathname }: URL) => pathname === '/index.html'
 
 function exportAndUnzip(directory: string, text: string): void {

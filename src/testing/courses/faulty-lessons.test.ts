@@ -18,7 +18,7 @@ async function problemsOf(text: string, options: Partial<BotOptions> = {}): Prom
 
 it('reports the steps, choices, mistakes and goals that break a rule', async () => {
   const problems = await problemsOf(`# Faulty
-### Start: single
+### Start: minikube
 ${sh(create('start'))}
 ## Already done
 ### Do
@@ -66,14 +66,14 @@ ${sh('kubectl get configmap c')}
 
 it('reports a challenge that solves itself, and a later Start that fails', async () => {
   const problems = await problemsOf(`# Fix it
-### Start: single
+### Start: minikube
 ${sh(`(sleep 30; ${create('a')}) &`)}
 ## Waits
 ### Do
 ${sh(create('a'))}
 - A ${has('a')}
 ## Later
-### Start: single
+### Start: minikube
 ${sh('true\nkubectl get pod missing; true')}
 ### Do
 - B ${has('b')}
@@ -114,7 +114,7 @@ ${sh('kubectl create service nodeport web --tcp=80')}
 
 it('reports a right choice that depends on the seed', async () => {
   const text = `# Luck
-### Start: single
+### Start: minikube
 ## Step
 ### Predict
 Which?
@@ -132,7 +132,7 @@ ${sh(create('a'))}
 it('ends a command that outlasts its step, and hides the variables of Start', async () => {
   const events: BotEvent[] = []
   const text = `# Endless
-### Start: single
+### Start: minikube
 ${sh('name=leaked')}
 ## Loop
 ### Do
@@ -156,13 +156,13 @@ it('reports an exception in a simulated program, even if the step would be done'
   })
   onTestFinished(() => bug.mockRestore())
   const commands = sh(`id root; ${create('a')}`)
-  const text = `# T\n### Start: single\n## S\n### Do\n${commands}\n- A ${has('a')}`
+  const text = `# T\n### Start: minikube\n## S\n### Do\n${commands}\n- A ${has('a')}`
   expect((await problemsOf(text))[0]).toMatch(/The simulation stopped: .*injected/s)
 })
 
 it('stops when it is cancelled', async () => {
   const controller = new AbortController()
-  const text = `# T\n### Start: single\n${sh('true')}\n## S\n### Do\n- A ${has('a')}`
+  const text = `# T\n### Start: minikube\n${sh('true')}\n## S\n### Do\n- A ${has('a')}`
   const onEvent = ({ type }: BotEvent): void => void (type === 'command' && controller.abort())
   await expect(problemsOf(text, { onEvent, signal: controller.signal })).rejects.toThrow(/abort/)
 })
@@ -172,7 +172,7 @@ it("plays each solution with the seed's variant", async () => {
   const text = `# Varied
 ### Vary
 - name: a, b
-### Start: single
+### Start: minikube
 ## Create it
 ### Do
 - It exists ${has(name)}

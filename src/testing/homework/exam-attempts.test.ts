@@ -13,7 +13,7 @@ const text = `# Exam: A note
 ### Time: 20m
 ### Vary
 - app: shop, blog, wiki
-### Start: single
+### Start: minikube
 ## Leave a note
 ### Points: 4
 ### Do

@@ -15,13 +15,13 @@ const solutionOf = (step: number) => `kubectl create configmap step-${step}`
 
 /** The second step has no solution for the page to play, and the last one has a `Start` of its own. */
 const stepText = (step: number) => `## Step ${step + 1}
-${step === 3 ? '### Start: single' : ''}
+${step === 3 ? '### Start: minikube' : ''}
 ### Do
 - It exists \`get('cm step-${step}').kind == 'ConfigMap'\`
 ### Solution
 ${step === 1 ? '' : `\`\`\`sh\n${solutionOf(step)}\n\`\`\``}
 `
-const text = `# Four ConfigMaps\n### Start: single\n${STEPS.map(stepText).join('')}`
+const text = `# Four ConfigMaps\n### Start: minikube\n${STEPS.map(stepText).join('')}`
 const link = await encodeLessonHash({ lesson: { text }, hidesSolutions: false })
 
 /** Each action resolves with the tab that is then in front, if that is another one. */

@@ -62,7 +62,7 @@ sleep 3; echo awake
 
 test('Back cancels the skipped wait of a step that cannot end', async () => {
   const { playback, shown, store } = await play(`# Lesson
-### Start: single
+### Start: minikube
 ## Wait
 ### Predict
 Does it end?
@@ -85,7 +85,7 @@ sleep 1
 
 test('a story that gives up its engine during a script begins that step again', async () => {
   const { playback, shown } = await play(`# Story
-### Start: single
+### Start: minikube
 ## Wait
 ### Do
 ~~~sh
