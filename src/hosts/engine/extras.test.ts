@@ -1,5 +1,5 @@
 import { build } from 'esbuild'
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { celModule } from '../../api/cel/cel-module'
 import { extras } from '../../cluster/extras'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec/spec'
@@ -165,7 +165,10 @@ it('K30: 1,500 writes wait for a delayed download of CEL, and the run replays', 
 it('reports a lazy module that fails to load', async () => {
   const failures: string[] = []
   const onError = (message: string) => failures.push(message)
-  await runWith(new LazyModule(() => Promise.reject(new Error('no network'))), onError)
+  const module = new LazyModule<string>(() => Promise.reject(new Error('no network')))
+  // It stays in `lazyModules`, and later test files import each of those that has no exports.
+  onTestFinished(() => void Object.assign(module, { exports: 'code' }))
+  await runWith(module, onError)
   expect(failures).toEqual(['a part of the engine could not be loaded: Error: no network'])
 })
 
