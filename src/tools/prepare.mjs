@@ -1,7 +1,7 @@
 // Builds the page and the command, for `npm run build` and as npm's `prepare` script. It builds
 // nothing after `npm ci` or `npm install` in a clone, where `npm start` builds on demand.
 import fs from 'node:fs'
-import { ensureAllBuilt } from './build.mjs'
+import { ensureAllBuilt, ensureBuilt } from './build.mjs'
 import { ensureDependencies } from './install.mjs'
 import { root } from './project-files.mjs'
 
@@ -16,6 +16,8 @@ const isInstallInClone =
   fs.realpathSync.native(initialDirectory) === fs.realpathSync.native(root)
 if (!isInstallInClone) {
   await ensureDependencies()
-  await ensureAllBuilt()
+  // `npm test` sets this variable. Its smoke journeys need neither the manual nor the stories.
+  if (process.env.TEST_ONLY_SMOKE) await Promise.all([ensureBuilt('page'), ensureBuilt('command')])
+  else await ensureAllBuilt()
   console.error('The page is in dist/, and the command in bin/.')
 }

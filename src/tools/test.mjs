@@ -84,6 +84,7 @@ function printResult(name, { passed, failed, output, seconds }) {
   console.log(`${failed ? 'FAIL' : 'ok  '} ${name}: ${counts}`)
 }
 
+if (names.at(-1) === 'e2e' && !tiers.includes('slow')) process.env.TEST_ONLY_SMOKE = '1'
 // Each of these leaves CPUs idle, so they run side by side.
 if (names.includes('e2e')) startBuild()
 const started = new Map(
