@@ -6,6 +6,9 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { CommandError, UsageError } from './command-line'
 import { exportCommand, exportSite } from './export-site'
 
+/** Windows allows a symbolic link only in Developer Mode. */
+const canLink = process.platform !== 'win32'
+
 let root: string
 const inRoot = (name: string) => path.join(root, name)
 const read = (name: string) => fs.readFileSync(inRoot(name), 'utf8')
@@ -71,8 +74,7 @@ it("explains why it can't export to a directory", () => {
 })
 
 it("doesn't export into the build by another of its paths", () => {
-  // Windows needs no privilege for a junction. Wine creates none.
-  fs.symlinkSync(inRoot('dist'), inRoot('link'), 'junction')
+  if (canLink) fs.symlinkSync(inRoot('dist'), inRoot('link'))
   const aliases = ['link', 'DIST'].filter((name) => fs.existsSync(inRoot(name)))
   expect(aliases).not.toEqual([])
   for (const alias of aliases) expect(() => exportTo(`${alias}/a/b`)).toThrow('erases it')
@@ -150,9 +152,7 @@ it('adds a workshop, without Git or the target of a link that leaves its folder'
   write('dist/index.html', '<head></head>')
   for (const name of ['My course/README.md', 'My course/.git/config', 'private.txt'])
     write(name, '# A')
-  // Windows allows a link to a file only in Developer Mode.
-  if (process.platform === 'win32') fs.symlinkSync(root, inRoot('My course/notes'), 'junction')
-  else fs.symlinkSync(inRoot('private.txt'), inRoot('My course/notes.txt'))
+  if (canLink) fs.symlinkSync(inRoot('private.txt'), inRoot('My course/notes.txt'))
   await exportCommand(['site', '--workshop', 'My course'], inRoot('dist'), root)
   const archive = unzipSync(fs.readFileSync(inRoot('site/workshops/My-course.zip')))
   expect(Object.keys(archive)).toEqual(['My-course/README.md'])

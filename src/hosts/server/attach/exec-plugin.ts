@@ -10,6 +10,8 @@ import { type ClusterEntry, type ExecEntry, type KubeContext, parseYaml } from '
 
 /** How long a plugin may run, which includes the user's login in a browser. */
 const pluginTimeoutMs = 5 * 60_000
+/** One of the exit codes with which cmd.exe reports an unknown command. cross-spawn knows the other. */
+const unknownCommandExitCode = 9009
 
 export interface ExecCredentialStatus {
   readonly token?: string
@@ -44,11 +46,13 @@ export async function runPlugin(
     stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'],
     signal: AbortSignal.timeout(pluginTimeoutMs),
   })
+  const missing = `isn't installed\n\n${exec.installHint ?? ''}`.trim()
   const exit = once(plugin, 'close').catch(({ code }: NodeJS.ErrnoException) => {
-    if (code === 'ENOENT') fail(exec, `isn't installed\n\n${exec.installHint ?? ''}`.trim())
+    if (code === 'ENOENT') fail(exec, missing)
     fail(exec, code === 'ABORT_ERR' ? 'timed out' : `failed (${code})`)
   })
   const [[exitCode], output] = await Promise.all([exit, text(plugin.stdout!)])
+  if (exitCode === unknownCommandExitCode) fail(exec, missing)
   return exitCode === 0 ? parseCredential(exec, output) : fail(exec, 'failed')
 }
 
