@@ -2,6 +2,8 @@
 export interface WorkshopProgress {
   /** A hash of the workshop's files. */
   readonly id: string
+  /** The `id` of the first version that the user opened. Undefined until the files change. */
+  readonly firstId?: string | undefined
   readonly title: string
   /** The directory of a Killercoda scenario. Undefined for a course in Markdown. */
   readonly scenario?: string | undefined
@@ -18,6 +20,15 @@ export interface WorkshopProgress {
   /** The pages whose latest check passed. */
   readonly passed?: readonly number[]
 }
+
+/** Equal for all runs of one workshop, whichever version of its files they have. */
+export const workshopIdentity = ({
+  url,
+  firstId,
+  id,
+  scenario,
+}: Pick<WorkshopProgress, 'url' | 'firstId' | 'id' | 'scenario'>): string =>
+  JSON.stringify([url ?? firstId ?? id, scenario])
 
 /** The progress in a new cluster. A scenario's steps build on each other, so it begins again. */
 export const restartedProgress = (progress: WorkshopProgress): WorkshopProgress => ({
