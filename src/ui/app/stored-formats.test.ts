@@ -183,16 +183,19 @@ it('loads the editor tabs and the shell history saved by 50d60180', () => {
   )
 })
 
-it.each(['719c7fdf', 'fb58020e', '2caa2b19'])('loads the tabs saved by %s', (commit) => {
-  const read = (file: string) =>
-    JSON.parse(readFixture(`../../../../testing/stored/testdata/${commit}/${file}`))
-  const saved: Record<string, string> = read('browser.json').localStorage
-  for (const [key, text] of Object.entries(saved)) localStorage.setItem(key, text)
-  const expected = read('expect.json')
-  const { tabs } = tabsStore(pageFixture()).getState()
-  expect(tabs.map(({ name }) => name)).toEqual(expect.arrayContaining(expected.tabs))
-  for (const text of expected.tabTexts) expect(JSON.stringify(tabs)).toContain(text)
-})
+it.each(['719c7fdf', 'fb58020e', '2caa2b19', '6043a78a'])(
+  'loads the tabs saved by %s',
+  (commit) => {
+    const read = (file: string) =>
+      JSON.parse(readFixture(`../../../../testing/stored/testdata/${commit}/${file}`))
+    const saved: Record<string, string> = read('browser.json').localStorage
+    for (const [key, text] of Object.entries(saved)) localStorage.setItem(key, text)
+    const expected = read('expect.json')
+    const { tabs } = tabsStore(pageFixture()).getState()
+    expect(tabs.map(({ name }) => name)).toEqual(expect.arrayContaining(expected.tabs))
+    for (const text of expected.tabTexts) expect(JSON.stringify(tabs)).toContain(text)
+  },
+)
 
 it('loads the run saved by 16cc9c2', async () => {
   const saved = Object.entries(JSON.parse(readFixture('runs-16cc9c2.json')))

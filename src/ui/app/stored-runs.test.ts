@@ -88,6 +88,7 @@ describe.each([
   ['an app with calls', '../../testing/stored/testdata/719c7fdf', 'e5366a458396'],
   ['the demo and an added worker', '../../testing/stored/testdata/fb58020e', '6a17fb2383e9'],
   ['a healed app', '../../testing/stored/testdata/2caa2b19', '6ff6966ec33f'],
+  ['a workshop on minikube', '../../testing/stored/testdata/6043a78a', '56614a241731'],
 ])('the saved run with %s', (_, directory, engine) => {
   const readSaved = (file: string) =>
     fs.readFileSync(path.join(import.meta.dirname, directory, file), 'utf8')
@@ -98,8 +99,8 @@ describe.each([
   /** A file, a link and the browser's storage may hold the same run, which is then restored once. */
   const restoredRuns: object[] = []
 
-  async function expectWhole({ spec, past, note }: RunStart): Promise<void> {
-    expect(note).toBe(expected.task)
+  async function expectWhole({ spec, past, note }: RunStart, source: string): Promise<void> {
+    if (expected.taskIn?.includes(source) ?? true) expect(note).toBe(expected.task)
     if (restoredRuns.some((run) => jsonEqual(run, { spec, past }))) return
     restoredRuns.push({ spec, past })
     const session = new Engine({ spec, past, speed: 0, onFailure: (why) => expect.fail(why) })
@@ -119,12 +120,12 @@ describe.each([
   it.each([
     ['file', async () => readSaved('run.json')],
     ['link', () => decodeRunHash(readSaved('link.txt').trim())],
-  ])('opens whole from its %s', async (_, read) => {
+  ])('opens whole from its %s', async (source, read) => {
     const start = await readRun('The run', withOtherEngine((await read()) ?? ''))
     if (typeof start === 'string') expect.fail(start)
     expect(start.texts?.map(({ name }) => name)).toEqual(expect.arrayContaining(expected.tabs))
     for (const text of expected.tabTexts) expect(JSON.stringify(start.texts)).toContain(text)
-    await expectWhole(start)
+    await expectWhole(start, source)
   })
 
   it("opens whole from the browser's storage", async () => {
@@ -133,7 +134,7 @@ describe.each([
     const named = (await allRuns()).find(({ name }) => name === expected.runName)
     const start = await claimStoredRun(named?.id ?? '')
     if (!start) expect.fail('the run is gone')
-    await expectWhole(start)
+    await expectWhole(start, 'browser')
   })
 })
 
