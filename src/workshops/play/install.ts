@@ -32,20 +32,23 @@ export async function install(lab: LabChannel, workshop: Workshop): Promise<stri
   ])
   // The directory exists if a reload has interrupted an earlier attempt.
   if (written?.ok === false && !written.error.endsWith('File exists')) return written.error
-  const scripts = files.filter(({ name, data }) => data.startsWith('#!') || name.endsWith('.sh'))
+  const scripts = files.filter(isScript)
   const commands = [
     ...(scripts.length > 0
       ? [`chmod +x ${scripts.map(({ name }) => shellWord(workshop, name)).join(' ')}`]
       : []),
-    ...workshop.assets.map((asset) => copyCommand(workshop, asset)),
+    ...workshop.assets.map((asset) => `${writeCommand(asset)} <${shellWord(workshop, asset.path)}`),
   ]
   if (commands.length === 0) return undefined
   const { code, output } = await runLine(lab, commands.join(' && '))
   return code === 0 ? undefined : `The assets weren't copied. ${output}`
 }
 
+export const isScript = ({ name, data }: DirectoryFile): boolean =>
+  data.startsWith('#!') || name.endsWith('.sh')
+
 /** Pages and pictures stay out of the run, unless they are assets. */
-function runFiles(workshop: Workshop): readonly DirectoryFile[] {
+export function runFiles(workshop: Workshop): readonly DirectoryFile[] {
   const { files, pages, assets, setup, scenario = '' } = workshop
   const scripts = new Set([
     setup,
@@ -72,13 +75,17 @@ function runFiles(workshop: Workshop): readonly DirectoryFile[] {
 const hasShebang = (content: Uint8Array): boolean =>
   decodeHead(new Uint8Array(content.subarray(0, 8)).buffer).startsWith('#!')
 
-function copyCommand(workshop: Workshop, { path, target, chmod, isOnWorker }: Asset): string {
+export const onMachine = (isOnWorker: boolean, line: string): string =>
+  isOnWorker ? formatCommandLine(['ssh', 'node01', line]) : `(${line})`
+
+/** Returns the command that writes its standard input to `target`. */
+export function writeCommand({ target, chmod, isOnWorker }: Omit<Asset, 'path'>): string {
   const write = [
     formatCommandLine(['mkdir', '-p', parentOf(target) || '/']),
     `cat >${formatCommandLine([target])}`,
     ...(chmod ? [formatCommandLine(['chmod', chmod, target])] : []),
   ].join(' && ')
-  return `${isOnWorker ? formatCommandLine(['ssh', 'node01', write]) : `(${write})`} <${shellWord(workshop, path)}`
+  return onMachine(isOnWorker, write)
 }
 
 /**
