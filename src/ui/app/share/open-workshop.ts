@@ -10,9 +10,15 @@ import { downloadFile } from '../../editor/files/download-file'
 import { parseRepositoryUrl } from '../../editor/files/github'
 import { readRepository } from '../../editor/files/open-repository'
 import { exampleFiles } from '../../lessons/workshop/example'
-import { continueWorkshop, startWorkshop } from '../../lessons/workshop/start'
+import {
+  begunWorkshops,
+  continueWorkshop,
+  isSameWorkshop,
+  startWorkshop,
+} from '../../lessons/workshop/start'
 import type { NamedFile, WorkshopSource } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
+import { canonicalUrl } from '../../session/runs/workshop-progress'
 import { lessonTabStore } from '../../session/teaching/lesson-tab'
 import { notify } from '../../session/view/ui-state'
 
@@ -30,13 +36,24 @@ export async function openWorkshop(page: Page, source: WorkshopSource): Promise<
       url,
     })
   }
-  const continueStored = () => continueWorkshop(page, (stored) => stored.url === url)
+  const continueStored = async () => {
+    const begun = (await begunWorkshops(page)).find(
+      (stored) => url && stored.url && canonicalUrl(stored.url) === canonicalUrl(url),
+    )
+    if (!begun) return false
+    notify(page, "The workshop couldn't be downloaded, so you have this browser's copy.")
+    return continueWorkshop(page, isSameWorkshop(begun))
+  }
   if (url && !navigator.onLine && (await continueStored())) return
   // A page on GitHub needs the files beside it.
   const repository =
     url && parseRepositoryUrl(isMarkdown(url) ? url.replace(/\/blob\/(.*)\/.*/, '/tree/$1') : url)
   if (repository)
-    return readRepository(page.shown, { ...repository, isLinked, isWorkshop: true }, open)
+    return readRepository(
+      page.shown,
+      { ...repository, isLinked, isWorkshop: true, openStored: continueStored },
+      open,
+    )
   await withProgress(page, 'the workshop', async (progress) => {
     const { signal } = progress
     const files =

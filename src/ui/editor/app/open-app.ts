@@ -19,6 +19,7 @@ import { supports } from '../../session/capabilities'
 import type { NamedFile, WorkshopSource } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/owners/session'
+import { workshopProgressOf } from '../../session/teaching/open-workshop'
 import { arrangementStore } from '../../session/view/arrangement-state'
 import { showManifest } from '../../session/view/panel-order'
 import { postNotice } from '../../session/view/ui-state'
@@ -98,8 +99,9 @@ export async function openFileSet(
   }
   if (!first && needsApp) throw new OpenError(describeMissingApp(listing))
   if (!first || (isLoose && candidates.every((one) => one.files.length === 1))) return false
+  // The folder may be a new version of the open workshop, which needs no second copy as an app.
   const chosen =
-    candidates.length > 1 || (mayBeWorkshop && mayHaveScenarios(set))
+    candidates.length > 1 || (mayBeWorkshop && (mayHaveScenarios(set) || workshopProgressOf(page)))
       ? await progress.ask({ root, candidates, openInstructions })
       : first
   checkChosen(listing, chosen)

@@ -21,7 +21,7 @@ export default function OpeningDialog({ text, share, choice, cancel }: Opening) 
       <div className="grid grid-cols-1 gap-3 text-sm" data-testid="opening">
         {choice?.openInstructions && (
           <div className="flex flex-wrap items-center justify-between gap-2 rounded-lg bg-accent-soft p-3">
-            Is this a course? Do its exercises beside a new cluster.
+            Is this a course? Do its exercises beside its own cluster.
             <Button variant="primary" icon={BookOpen} onClick={choice.openInstructions}>
               Open instructions
             </Button>

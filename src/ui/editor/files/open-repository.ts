@@ -36,14 +36,15 @@ export function openRepository(
   )
 }
 
+interface RepositoryRequest extends Repository, Pick<PageDownload, 'isLinked' | 'isWorkshop'> {
+  /** Opens an earlier download if GitHub refuses. Resolves to false if there is none. */
+  readonly openStored?: () => Promise<boolean>
+}
+
 /** Asks for consent, and passes the repository's files, or those of its zip, to `open`. */
 export async function readRepository(
   session: Session,
-  {
-    isLinked,
-    isWorkshop,
-    ...repository
-  }: Repository & Pick<PageDownload, 'isLinked' | 'isWorkshop'>,
+  { isLinked, isWorkshop, openStored, ...repository }: RepositoryRequest,
   open: (set: FileSet, progress: Progress, source: WorkshopSource) => Promise<unknown>,
 ): Promise<void> {
   const { url, name, parts } = repository
@@ -60,6 +61,7 @@ export async function readRepository(
       await open({ ...set, skipped }, progress, { url })
     } catch (error) {
       if (!(error instanceof GitHubError)) throw error
+      if (signal.aborted || (await openStored?.())) return
       const url = zipUrl(name, listing?.ref ?? parts[0]!)
       const hint =
         !listing && parts.length > 1 ? ' If the link fails, use Download ZIP on GitHub.' : ''

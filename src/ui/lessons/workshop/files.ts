@@ -41,8 +41,14 @@ export async function saveFile(
   text: string,
 ): Promise<string | undefined> {
   const [result] = await session.engine.lab.command([{ type: 'writeFile', path, text }])
-  if (result?.ok && tabOf(session, path)) session.page.editor.writeFile(path, text)
+  if (result?.ok) updateTab(session, path, text)
   return result?.ok ? undefined : result?.error
+}
+
+/** Shows a file's new text in its tab, if it has one. */
+export function updateTab(session: Session, path: string, text: string): void {
+  const name = path.replace(homePrefix, '')
+  if (tabOf(session, name)) session.page.editor.writeFile(name, text)
 }
 
 /** Resolves a name as the next command will. `pageDirectory` applies until the terminal has gone there. */

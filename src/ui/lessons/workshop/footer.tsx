@@ -13,6 +13,7 @@ import { updateWorkshopProgress, workshopStore } from '../../session/teaching/op
 import { Warning } from './code-block'
 import { preparationStore } from './prepare'
 import { presentOf, readingStore, useReading } from './reading'
+import { EditedFiles } from './update-files'
 
 const verdicts = {
   passed: { Icon: Check, text: 'The check passed.', tone: 'text-green' },
@@ -74,6 +75,7 @@ export function Footer({ page }: { readonly page: number }) {
   return (
     <div className="lesson-footer">
       <div className="overflow-y-auto px-1.5 not-empty:pt-2" role="status">
+        <EditedFiles />
         <SetupNotes page={page} />
         {result && <Verdict {...result} />}
       </div>

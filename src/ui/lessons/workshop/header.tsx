@@ -8,7 +8,8 @@ import { restartRun } from '../../session/runs/switch-run'
 import { workshopProgressOf } from '../../session/teaching/open-workshop'
 import { notify } from '../../session/view/ui-state'
 import { useReading } from './reading'
-import { exitWorkshop, loadFiles, startWorkshop } from './start'
+import { exitWorkshop, startWorkshop } from './start'
+import { loadFiles } from './stored-files'
 
 const ReportDialog = lazyComponent(() => import('./report-dialog'))
 
@@ -32,7 +33,10 @@ export function Header({ page }: { readonly page: number }) {
   }
   const chooseScenario = async () => {
     const { id, url } = workshopProgressOf(run.page)!
-    await startWorkshop(run.page, (await loadFiles(run.page, id)) ?? workshop, { url })
+    await startWorkshop(run.page, (await loadFiles(run.page, id)) ?? workshop, {
+      url,
+      isStored: true,
+    })
   }
   const options = (): MenuGroups => [
     [{ id: 'report', label: 'Check workshop…', run: () => setHasReport(true) }],

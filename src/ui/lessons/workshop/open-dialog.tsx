@@ -1,47 +1,75 @@
 import { type FormEvent, useEffect, useMemo, useState } from 'react'
 import { findScenarios } from '../../../workshops/format/scenario'
-import type { WorkshopFiles } from '../../../workshops/format/workshop'
 import { Button } from '../../base/controls/button'
 import { DialogFrame } from '../../base/controls/dialog-frame'
 import { TextField } from '../../base/controls/fields'
 import { usePage } from '../../session/owners/contexts'
 import type { WorkshopSource } from '../../session/owners/features'
-import { allRuns } from '../../session/runs/storage'
 import type { WorkshopProgress } from '../../session/runs/workshop-progress'
-import { openDialog } from '../../session/view/ui-state'
+import { notify, openDialog } from '../../session/view/ui-state'
 import { FileButton } from '../homework/file-button'
 import { servedWorkshops } from './served'
-import { collectionStore, continueWorkshop, startWorkshop } from './start'
+import {
+  begunWorkshops,
+  continueWorkshop,
+  isSameWorkshop,
+  type Question,
+  questionStore,
+  startNewRun,
+  startWorkshop,
+} from './start'
 
-/** Offers the ways to open a workshop, or the scenarios of the folder that was just opened. */
+/** Offers the ways to open a workshop, or asks about the folder that was just opened. */
 export default function WorkshopDialog() {
   const page = usePage()
-  const { source, url } = collectionStore.use()
-  useEffect(() => () => collectionStore(page).setState({}, true), [])
+  const { collection, match } = questionStore.use()
+  useEffect(() => () => questionStore(page).setState({}, true), [])
   return (
     <DialogFrame
-      title={source ? 'Choose a scenario' : 'Open a workshop'}
+      title={
+        match ? 'Continue this workshop?' : collection ? 'Choose a scenario' : 'Open a workshop'
+      }
       onClose={() => openDialog(page, undefined)}
     >
       <div className="grid grid-cols-1 gap-4 text-sm" data-testid="workshop-dialog">
-        {source ? <Scenarios source={source} url={url} /> : <Sources />}
+        {match ? <Match {...match} /> : collection ? <Scenarios {...collection} /> : <Sources />}
       </div>
     </DialogFrame>
   )
 }
 
-const keyOf = ({ id, scenario }: WorkshopProgress): string => `${id} ${scenario}`
+function Match({ opened, begun }: NonNullable<Question['match']>) {
+  const page = usePage()
+  const resume = async () => {
+    if (!(await continueWorkshop(page, isSameWorkshop(begun), opened)))
+      await startNewRun(page, opened)
+  }
+  const answer = (action: () => Promise<void>) => {
+    openDialog(page, undefined)
+    action().catch((error) => notify(page, `Couldn't open the workshop. ${error}`, 'bad'))
+  }
+  return (
+    <>
+      <p className="wrap-anywhere">
+        You are on page {begun.page + 1} of <b className="font-semibold">{begun.title}</b>. Continue
+        to keep your cluster and your edits, with the text from these files.
+      </p>
+      <p>If you start again, you get a new cluster. Your earlier cluster stays in Runs.</p>
+      <div className="flex justify-end gap-2">
+        <Button onClick={() => answer(() => startNewRun(page, opened))}>Start again</Button>
+        <Button variant="primary" autoFocus onClick={() => answer(resume)}>
+          Continue
+        </Button>
+      </div>
+    </>
+  )
+}
 
 function Sources() {
   const page = usePage()
   const [url, setUrl] = useState('')
   const [begun, setBegun] = useState<readonly WorkshopProgress[]>([])
-  useEffect(() => {
-    allRuns().then(
-      (runs) => setBegun(runs.flatMap(({ workshop }) => workshop ?? [])),
-      () => {},
-    )
-  }, [])
+  useEffect(() => void begunWorkshops(page).then(setBegun), [])
   const open = (source: WorkshopSource) => {
     openDialog(page, undefined)
     void page.features.openWorkshop?.(source)
@@ -58,16 +86,16 @@ function Sources() {
       detail: 'From this site',
       run: () => open(served),
     })),
-    ...begun
-      .filter((progress) => progress === begun.find((other) => keyOf(other) === keyOf(progress)))
-      .map((progress) => ({
-        title: progress.title,
-        detail: `Continue on page ${progress.page + 1}`,
-        async run() {
-          if (!(await continueWorkshop(page, (other) => keyOf(other) === keyOf(progress))))
-            throw new Error('Its run was deleted. Open its files again.')
-        },
-      })),
+    ...begun.map((progress) => ({
+      title: progress.title,
+      detail: `Continue on page ${progress.page + 1}`,
+      async run() {
+        if (!(await continueWorkshop(page, isSameWorkshop(progress))))
+          throw new Error('Its run was deleted. Open its files again.')
+        // Looks for a new version. The URL of a collection would ask for the scenario again.
+        if (progress.url && !progress.scenario) open({ url: progress.url })
+      },
+    })),
     { title: 'Your first app', detail: 'An example', run: () => open({ url: 'example' }) },
   ]
   return (
@@ -104,20 +132,14 @@ function Sources() {
   )
 }
 
-function Scenarios({
-  source,
-  url,
-}: {
-  readonly source: WorkshopFiles
-  readonly url: string | undefined
-}) {
+function Scenarios({ source, origin }: NonNullable<Question['collection']>) {
   const page = usePage()
   const [filter, setFilter] = useState('')
   const rows = useMemo(() => findScenarios(source), [source])
     .filter((scenario) => scenario.toLowerCase().includes(filter.trim().toLowerCase()))
     .map((scenario) => ({
       title: scenario || source.name,
-      run: () => startWorkshop(page, source, { url, scenario }),
+      run: () => startWorkshop(page, source, { ...origin, scenario }),
     }))
   return (
     <>

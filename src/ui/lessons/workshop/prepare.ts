@@ -13,7 +13,9 @@ import { perRun, perSession, runStore } from '../../session/owners/stores'
 import { flushRun } from '../../session/runs/persist-run'
 import { updateWorkshopProgress, workshopStore } from '../../session/teaching/open-workshop'
 import { setExercise, spoilersOf } from '../../session/teaching/spoilers'
+import { deleteReplacedFiles } from './stored-files'
 import { changeDirectory, enqueue, selectShell, typeUnasked } from './typing'
+import { markPrepared, updateFiles } from './update-files'
 
 /** How much of a script's time is skipped. After that, it goes on beside the user. */
 const skippedTime = '2m'
@@ -23,8 +25,8 @@ export const preparationStore = runStore<{
   readonly error?: string | undefined
 }>(() => ({}))
 
-/** The page that a session prepared last. Undefined before its first. */
-const latestOf = perSession<{ page?: number }>(() => ({}))
+/** The page and the version that a session prepared last. Undefined before its first. */
+const latestOf = perSession<{ page?: number; id?: string | undefined }>(() => ({}))
 
 const firstSessionOf = perRun((run) => run.present)
 
@@ -35,10 +37,10 @@ export function preparePage(
   directory: WorkingDirectory | undefined,
 ): void {
   const { run } = session.page
-  const { workshop } = workshopStore(run).getState()
-  const before = latestOf(session).page
-  if (!workshop || before === page) return
-  latestOf(session).page = page
+  const { workshop, progress } = workshopStore(run).getState()
+  const { page: before, id } = latestOf(session)
+  if (!workshop || (before === page && id === progress?.id)) return
+  Object.assign(latestOf(session), { page, id: progress?.id })
   // The user has continued from an earlier moment, in which the checks may not pass.
   if (before === undefined && firstSessionOf(run) !== session)
     updateWorkshopProgress(run, { passed: [] })
@@ -50,7 +52,15 @@ export function preparePage(
       if (workshop.pages.some(({ verify }) => verify)) setExercise(run.page, 0)
       preparationStore(run).setState({ error: await install(lab, workshop) })
     })
-    await runScripts(run, workshop, page)
+    if (progress?.earlierChecksums) {
+      await run.page.editor.freeTabNames()
+      await updateFiles(session)
+      // A failure only leaves unused files in the browser.
+      deleteReplacedFiles(run.page, progress).catch(() => {})
+    }
+    // A version that was opened meanwhile numbers its scripts differently, and is prepared next.
+    if (workshopStore(run).getState().progress?.id === progress?.id)
+      await runScripts(run, workshop, page)
     if (isNew && spoilersOf(run.page).isExercise) setExercise(run.page, await timeOf(lab))
     await run.page.editor.freeTabNames()
     if (before === undefined && !small.matches()) selectShell(session)
@@ -72,7 +82,7 @@ async function once(run: Run, part: string, prepare: () => Promise<unknown>): Pr
   updateWorkshopProgress(run, { preparedAt })
   if (part in preparedAt) return false
   await prepare()
-  updateWorkshopProgress(run, { preparedAt: { ...preparedAt, [part]: now } })
+  markPrepared(run, part, now)
   await flushRun(run.page)
   return true
 }

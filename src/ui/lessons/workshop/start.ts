@@ -1,75 +1,109 @@
 // Starts, continues and leaves the run of a workshop.
 
-import { sha256 } from '@noble/hashes/sha2.js'
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
-import { get, set } from 'idb-keyval'
 import { baseName } from '../../../transfer/app/paths'
 import { readWorkshop, workshopSpec } from '../../../workshops/format/read-workshop'
 import { findScenarios } from '../../../workshops/format/scenario'
-import type { WorkshopFiles } from '../../../workshops/format/workshop'
+import { isSimilarFolder } from '../../../workshops/format/versions'
+import type { Workshop, WorkshopFiles } from '../../../workshops/format/workshop'
 import { saveTabs } from '../../commands/shell/tab-files'
 import type { Page } from '../../session/owners/page'
-import { pageStore, perPage } from '../../session/owners/stores'
+import { pageStore } from '../../session/owners/stores'
 import { postponedRunStore } from '../../session/runs/postponed-run'
 import type { RunStart } from '../../session/runs/run-start'
-import { allRuns, BACKGROUND_TIMEOUT_MS, store, workshopKey } from '../../session/runs/storage'
+import { allRuns } from '../../session/runs/storage'
 import { switchRun } from '../../session/runs/switch-run'
 import { claimNewRunId, claimStoredRun, savedSpec } from '../../session/runs/tab-run'
-import type { WorkshopProgress } from '../../session/runs/workshop-progress'
-import { workshopProgressOf } from '../../session/teaching/open-workshop'
+import { type WorkshopProgress, workshopIdentity } from '../../session/runs/workshop-progress'
+import { workshopProgressOf, workshopStore } from '../../session/teaching/open-workshop'
 import { notify, openDialog } from '../../session/view/ui-state'
 import { leaveLesson } from '../track-lesson'
+import { hashOf, loadFiles, storeFiles } from './stored-files'
+import { updatedProgress } from './updated-progress'
 
-type Origin = Pick<WorkshopProgress, 'url' | 'scenario'>
-
-/** The folder with several scenarios among which the dialog lets the user choose. */
-export const collectionStore = pageStore<{ readonly source?: WorkshopFiles } & Origin>(() => ({}))
-
-/** The files that were opened last, so that a workshop also runs where storage is blocked. */
-const latestOf = perPage<{ id?: string; source?: WorkshopFiles }>(() => ({}))
-
-/** Undefined if they are no longer stored. */
-export async function loadFiles(page: Page, id: string): Promise<WorkshopFiles | undefined> {
-  const latest = latestOf(page)
-  return latest.id === id ? latest.source : get<WorkshopFiles>(workshopKey(id), store())
+interface Origin extends Pick<WorkshopProgress, 'url' | 'scenario'> {
+  /** Whether the files are from the browser, and so may be older than those of another run. */
+  readonly isStored?: boolean
 }
 
-/** Starts a new run, unless a URL leads to a workshop that has one. Throws an `OpenError`. */
+/** What the dialog asks about the files that were just opened. */
+export interface Question {
+  /** A folder with several scenarios. */
+  readonly collection?: { readonly source: WorkshopFiles; readonly origin: Origin }
+  /** A folder that resembles a workshop which the user has begun. */
+  readonly match?: { readonly opened: Opened; readonly begun: WorkshopProgress }
+}
+
+export const questionStore = pageStore<Question>(() => ({}))
+
+function ask(page: Page, question: Question): void {
+  questionStore(page).setState(question, true)
+  openDialog(page, 'workshop')
+}
+
+export const isSameWorkshop =
+  (one: Parameters<typeof workshopIdentity>[0]) =>
+  (other: WorkshopProgress): boolean =>
+    workshopIdentity(one) === workshopIdentity(other)
+
+/** The latest progress in each workshop, the most recent first. */
+export async function begunWorkshops(page: Page): Promise<readonly WorkshopProgress[]> {
+  const runs = [{ workshop: workshopProgressOf(page) }, ...(await allRuns().catch(() => []))]
+  const all = runs.flatMap(({ workshop }) => workshop ?? [])
+  return all.filter((progress) => progress === all.find(isSameWorkshop(progress)))
+}
+
+/** Continues a URL's run, offers to continue a folder's, or starts one. Throws an `OpenError`. */
 export async function startWorkshop(
   page: Page,
-  { name, files, warnings }: WorkshopFiles,
+  source: WorkshopFiles,
   origin: Origin,
 ): Promise<void> {
-  const source = { name, files, warnings }
-  const { url } = origin
+  const { url, isStored } = origin
   const [scenario, other] =
     origin.scenario === undefined ? findScenarios(source) : [origin.scenario]
-  if (other !== undefined) {
-    collectionStore(page).setState({ source, url })
-    return openDialog(page, 'workshop')
-  }
-  const workshop = readWorkshop(source, scenario)
+  if (other !== undefined) return ask(page, { collection: { source, origin } })
+  const opened = { source, url, workshop: readWorkshop(source, scenario) }
   const id = hashOf(source)
-  Object.assign(latestOf(page), { id, source })
-  set(workshopKey(id), source, store(BACKGROUND_TIMEOUT_MS)).catch(() =>
-    notify(page, "The browser couldn't store the workshop. Open it again after a reload.", 'bad'),
-  )
+  const all = (await begunWorkshops(page)).filter((begun) => begun.scenario === scenario)
+  const begun =
+    (url ? all.find(isSameWorkshop({ id, url, scenario })) : await findFolder(page, all, source)) ??
+    all.find((progress) => progress.id === id)
+  if (begun && !url && !isStored) return ask(page, { match: { opened, begun } })
   if (
-    url &&
-    (await continueWorkshop(
-      page,
-      (progress) => progress.id === id && progress.scenario === scenario,
-    ))
+    !begun ||
+    !(await continueWorkshop(page, isSameWorkshop(begun), isStored ? undefined : opened))
   )
-    return
-  const { title, pages } = workshop
+    await startNewRun(page, opened)
+}
+
+async function findFolder(
+  page: Page,
+  begun: readonly WorkshopProgress[],
+  source: WorkshopFiles,
+): Promise<WorkshopProgress | undefined> {
+  for (const progress of begun) {
+    const stored = await loadFiles(page, progress.id)
+    if (stored && isSimilarFolder(stored, source)) return progress
+  }
+  return undefined
+}
+
+/** The version of a workshop that was just opened. */
+interface Opened {
+  readonly source: WorkshopFiles
+  readonly workshop: Workshop
+  readonly url?: string | undefined
+}
+
+export async function startNewRun(page: Page, { source, workshop, url }: Opened): Promise<void> {
+  const { title, pages, scenario } = workshop
   const first = Math.max(
     0,
     pages.findIndex(({ path }) => url && path === baseName(url)),
   )
   page.editor.closeStarter()
   const progress = {
-    id,
+    id: storeFiles(page, source),
     title,
     scenario,
     url,
@@ -80,13 +114,16 @@ export async function startWorkshop(
   await show(page, { spec: workshopSpec(workshop), id: await claimNewRunId(), workshop: progress })
 }
 
-/** Continues the latest run whose progress matches. False if there is none. */
+/** Continues the latest run whose progress matches, with the `opened` files. False if there is none. */
 export async function continueWorkshop(
   page: Page,
   matches: (progress: WorkshopProgress) => boolean,
+  opened?: Opened,
 ): Promise<boolean> {
-  const current = workshopProgressOf(page)
+  const state = workshopStore(page.run)
+  const current = state.getState().progress
   if (current && matches(current)) {
+    if (opened) state.setState(await adoptVersion(page, current, opened))
     openDialog(page, undefined)
     return true
   }
@@ -101,11 +138,29 @@ export async function continueWorkshop(
     notify(page, 'This workshop is open in another tab. Continue there, or close that tab.', 'bad')
     return true
   }
-  await show(page, {
-    ...start,
-    workshop: { ...start.workshop, earlierTabs: page.editor.tabVersions() },
-  })
+  const progress = opened
+    ? (await adoptVersion(page, start.workshop, opened)).progress
+    : start.workshop
+  await show(page, { ...start, workshop: { ...progress, earlierTabs: page.editor.tabVersions() } })
   return true
+}
+
+/** Stores the opened files, and moves the progress to them. `updateFiles` then changes the run. */
+async function adoptVersion(
+  page: Page,
+  old: WorkshopProgress,
+  opened: Opened,
+): Promise<{ readonly workshop: Workshop; readonly progress: WorkshopProgress }> {
+  const before = await loadFiles(page, old.id)
+  // The user's directory keeps its name, even if the folder in an archive has a new one.
+  const source = { ...opened.source, name: (before ?? opened.source).name }
+  const workshop = readWorkshop(source, old.scenario)
+  const id = storeFiles(page, source)
+  const progress = { ...old, id, url: opened.url ?? old.url }
+  if (id === old.id) return { workshop, progress }
+  notify(page, 'The workshop has changed. You have its new text, and your cluster is kept.')
+  const updated = updatedProgress(progress, before && readWorkshop(before, old.scenario), workshop)
+  return { workshop, progress: { ...updated, earlierIds: [...(old.earlierIds ?? []), old.id] } }
 }
 
 async function show(page: Page, start: RunStart): Promise<void> {
@@ -119,11 +174,4 @@ export async function exitWorkshop(page: Page): Promise<void> {
   await switchRun(page.run, { spec: savedSpec(), id: await claimNewRunId() })
   page.editor.restoreStarter()
   notify(page, "The workshop's cluster is kept. Continue it from Learn.")
-}
-
-function hashOf({ name, files }: WorkshopFiles): string {
-  const hash = sha256.create()
-  for (const [path, content] of files)
-    hash.update(utf8ToBytes(`${name}/${path}\0${content.length}\0`)).update(content)
-  return bytesToHex(hash.digest()).slice(0, 32)
 }

@@ -13,6 +13,7 @@ import { waitFor } from '../../session/sources/wait-for'
 import { updateWorkshopProgress, workshopProgressOf } from '../../session/teaching/open-workshop'
 import { raisePanel } from '../../session/view/panel-order'
 import { notify } from '../../session/view/ui-state'
+import { requestPersistence } from '../progress'
 
 /** Most commands end sooner, so that the next one simply follows. */
 const BUSY_AFTER_MS = 1_200
@@ -111,6 +112,7 @@ export function runCommand(session: Session, command: Command, edited?: string):
   const isQueued = () => store.getState().queued.includes(command)
   if (isQueued()) return
   recordTerminalInput(session)
+  void requestPersistence(session.page)
   store.setState(({ queued }) => ({ queued: [...queued, command] }))
   void enqueue(session, async () => {
     const tab = isQueued() ? await findFreeShell(session, command) : undefined

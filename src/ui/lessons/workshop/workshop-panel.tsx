@@ -14,13 +14,15 @@ import { useRun } from '../../session/owners/contexts'
 import type { Run } from '../../session/owners/run'
 import { updateWorkshopProgress, workshopStore } from '../../session/teaching/open-workshop'
 import { raisePanel } from '../../session/view/panel-order'
+import { persistentStorageStore, requestPersistence } from '../progress'
 import { Warning } from './code-block'
 import { Footer } from './footer'
 import { Header } from './header'
 import { renderPage } from './page-text'
 import { preparationStore, preparePage } from './prepare'
 import { ReadingContext, readingStore } from './reading'
-import { exitWorkshop, loadFiles } from './start'
+import { exitWorkshop } from './start'
+import { loadFiles } from './stored-files'
 import { cancelQueued } from './typing'
 
 /** The Workshop tab: one page of a teacher's own course. */
@@ -47,7 +49,7 @@ export default function WorkshopPanel({ isHidden }: { readonly isHidden: boolean
           isHidden={isHidden}
         />
       )}
-      {failure && (
+      {failure && !workshop && (
         <div className="grid justify-items-start gap-3 p-4" role="alert">
           {failure.message}
           <Button onClick={() => exitWorkshop(run.page)}>Exit workshop</Button>
@@ -64,6 +66,8 @@ async function load(run: Run): Promise<void> {
   if (!progress || workshop) return
   raisePanel(run.page, 'lesson')
   const source = await loadFiles(run.page, progress.id)
+  // A new version may have been opened meanwhile.
+  if (workshopStore(run).getState().workshop) return
   if (!source)
     throw new OpenError(
       `This browser no longer has the pages of ${progress.title}. Open it again from Learn.`,
@@ -105,6 +109,7 @@ function Reader({ run, workshop, page, isHidden }: ReaderProps) {
   const reading = useMemo(() => {
     const goTo = (next: number, anchor = '') => {
       cancelQueued(run.present)
+      void requestPersistence(run.page)
       updateWorkshopProgress(run, { page: next, scrollTop: 0 })
       setTarget({ anchor })
     }
@@ -112,6 +117,7 @@ function Reader({ run, workshop, page, isHidden }: ReaderProps) {
   }, [run, workshop, path])
   const { parsed, text } = reading
   const present = useRun((run) => run.present)
+  const mayBeErased = persistentStorageStore.use((state) => state.isRefused)
   const isBusy = preparationStore.use((state) => state.isBusy)
   useEffect(
     () => preparePage(present, page, parsed.blocks.size > 0 ? parsed : undefined),
@@ -151,6 +157,11 @@ function Reader({ run, workshop, page, isHidden }: ReaderProps) {
           {!hasHeading && <h2>{title}</h2>}
           {text}
         </div>
+        {mayBeErased && (
+          <p className="mt-4 text-[13px] text-muted">
+            This browser may delete your work. To keep a copy, save this run under Runs.
+          </p>
+        )}
       </article>
       <Footer key={present.id} page={page} />
     </ReadingContext>

@@ -168,7 +168,7 @@ it('opens a workshop that version 1.1 stored, and deletes its files with its las
   await page.choose('workshop-menu', 'exit')
   await page.wait(2_000)
   void deleteUnlockedRuns()
-  await page.shows(async () => expect(await keys(store())).not.toContain(key))
+  await page.shows(async () => expect(String(await keys(store()))).not.toContain('workshop/'))
 })
 
 it('starts no workshop from a link that promises to apply nothing', async () => {

@@ -2,8 +2,8 @@
 export interface WorkshopProgress {
   /** A hash of the workshop's files. */
   readonly id: string
-  /** The `id` of the first version that the user opened. Undefined until the files change. */
-  readonly firstId?: string | undefined
+  /** The ids of the versions that the user had before, the oldest first. */
+  readonly earlierIds?: readonly string[]
   readonly title: string
   /** The directory of a Killercoda scenario. Undefined for a course in Markdown. */
   readonly scenario?: string | undefined
@@ -13,28 +13,37 @@ export interface WorkshopProgress {
   readonly earlierTabs: readonly string[]
   readonly page: number
   readonly scrollTop?: number
-  /** The virtual time at which the `files` were copied, and at which each page's scripts began. */
+  /** The virtual time at which the `files` were copied, each page's scripts began, and each changed file was updated or kept. */
   readonly preparedAt: { readonly [part: string]: number }
+  /** For each file that a later version changed, the checksums that it has if it is unedited. */
+  readonly earlierChecksums?: { readonly [location: string]: readonly string[] } | undefined
   /** For each command that was typed, the id of the run's last line before it. */
   readonly typedAfter?: { readonly [command: string]: number }
   /** The pages whose latest check passed. */
   readonly passed?: readonly number[]
 }
 
+/** Equal for the spellings of a URL, and for the pages of one folder on GitHub. */
+export const canonicalUrl = (url: string): string =>
+  url
+    .replace(/^(https?:\/\/)?(www\.)?|(\.git)?\/?(#.*)?$/g, '')
+    .replace(/^(github\.com\/.*?)\/blob\/(.*)\/.*\.(md|markdown|mdx)$/i, '$1/tree/$2')
+
 /** Equal for all runs of one workshop, whichever version of its files they have. */
 export const workshopIdentity = ({
   url,
-  firstId,
+  earlierIds,
   id,
   scenario,
-}: Pick<WorkshopProgress, 'url' | 'firstId' | 'id' | 'scenario'>): string =>
-  JSON.stringify([url ?? firstId ?? id, scenario])
+}: Pick<WorkshopProgress, 'url' | 'earlierIds' | 'id' | 'scenario'>): string =>
+  JSON.stringify([url ? canonicalUrl(url) : (earlierIds?.[0] ?? id), scenario])
 
 /** The progress in a new cluster. A scenario's steps build on each other, so it begins again. */
 export const restartedProgress = (progress: WorkshopProgress): WorkshopProgress => ({
   ...progress,
   ...(progress.scenario !== undefined && { page: 0, scrollTop: 0 }),
   preparedAt: {},
+  earlierChecksums: undefined,
   typedAfter: {},
   passed: [],
 })
