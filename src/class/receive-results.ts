@@ -7,7 +7,7 @@ const UPLOADS_MAX = 4
 const RETRY_MS = 3000
 
 interface Inbox {
-  has(student: string, result: string): boolean
+  has(student: string, result: string): Promise<boolean>
   /** Returns false if the result isn't stored. */
   add(student: string, result: string, text: string): Promise<boolean>
 }
@@ -22,7 +22,7 @@ export function receiveResults(client: TeacherClient, inbox: Inbox, retryMs = RE
 
   async function receive(student: string, result: string): Promise<void> {
     busy.add(student)
-    const isKnown = inbox.has(student, result)
+    const isKnown = await inbox.has(student, result)
     const text = await (isKnown ? undefined : client.requestFile(student, result))
     if (isKnown || (text && (await inbox.add(student, result, text)))) {
       client.acknowledge(student, result)

@@ -4,7 +4,13 @@ import { useStore } from 'zustand'
 import { Button } from '../../../base/controls/button'
 import { ManualLink } from '../../../base/controls/manual-link'
 import type { ClassRecord } from './class-record'
-import { BACKUP_PROBLEMS, backupOf, contentHashOf, type RecordFileHandle } from './record-backup'
+import {
+  BACKUP_PROBLEMS,
+  backupOf,
+  contentHashOf,
+  erasureText,
+  type RecordFileHandle,
+} from './record-backup'
 
 /**
  * Only Chromium has it, and not over plain HTTP. `showSaveFilePicker` would empty the chosen file, which
@@ -24,10 +30,10 @@ export function BackupNote({ record, addFile, onError }: Props) {
   const backup = backupOf(record)
   const { saved, handle, problem } = useStore(backup.store)
   const isCurrent = useStore(record.store, () => saved?.revision === contentHashOf(record))
+  const erasure = useStore(record.store, erasureText)
   const [isPersistent, setIsPersistent] = useState(false)
   useEffect(() => void navigator.storage?.persisted?.().then(setIsPersistent), [])
-  const choose = async () => {
-    const [chosen] = await showOpenFilePicker()
+  const choose = async (chosen: RecordFileHandle) => {
     const content = await chosen.getFile()
     if (!(await addFile(await content.text()))) return
     // After a long merge, the browser needs another click to ask, so Resume saving appears.
@@ -37,8 +43,10 @@ export function BackupNote({ record, addFile, onError }: Props) {
   const toggle = () =>
     handle
       ? backup.stop()
-      : choose().catch((error) => error.name === 'AbortError' || onError(error))
-  const isSafe = !problem && (isCurrent || handle !== undefined)
+      : showOpenFilePicker()
+          .then(([chosen]) => choose(chosen))
+          .catch((error) => error.name === 'AbortError' || onError(error))
+  const isSafe = !problem && !erasure && (isCurrent || handle !== undefined)
   const Icon = !isSafe ? TriangleAlert : isCurrent ? Check : Clock
   const savedAt =
     saved && new Date(saved.atMs).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' })
@@ -51,10 +59,11 @@ export function BackupNote({ record, addFile, onError }: Props) {
       <div className="min-w-48 flex-1 wrap-anywhere">
         <p className="font-medium">
           {savedAt
-            ? `Last saved to a file: ${savedAt}.`
+            ? `${saved.isDownload ? 'Last downloaded' : 'Last saved to a file'}: ${savedAt}.`
             : 'Not saved to a file yet. Press Save record, or open an earlier file.'}{' '}
           {savedAt && !isCurrent && 'The record has changed since.'}
         </p>
+        <p role="alert">{erasure}</p>
         <p role="status">
           {problem ? BACKUP_PROBLEMS[problem] : handle && `Changes are saved to ${handle.name}.`}
         </p>
@@ -65,7 +74,12 @@ export function BackupNote({ record, addFile, onError }: Props) {
           <ManualLink topic="record" />
         </p>
       </div>
-      {problem && problem !== 'changed' && (
+      {handle && problem === 'ahead' && (
+        <Button variant="primary" onClick={() => choose(handle).catch(onError)}>
+          Restore from file
+        </Button>
+      )}
+      {(problem === 'permission' || problem === 'failed') && (
         <Button variant="primary" onClick={() => backup.resume().catch(onError)}>
           Resume saving
         </Button>

@@ -13,6 +13,12 @@ export function BackupOffer({ classId }: { readonly classId: string }) {
       ? { label: 'Resume saving', run: () => backup.resume() }
       : { label: 'Stop saving', run: () => backup.stop() }
   return (
-    <Offer id="backup" rank="aside" tone="warn" text={BACKUP_PROBLEMS[problem]} action={action} />
+    <Offer
+      id="backup"
+      rank="aside"
+      tone="warn"
+      text={BACKUP_PROBLEMS[problem]}
+      action={problem === 'ahead' ? undefined : action}
+    />
   )
 }

@@ -1,5 +1,12 @@
 // A class's record in IndexedDB. Each window has the entries in memory, but not the results' texts.
-import { createStore as createDatabase, getMany, promisifyRequest, type UseStore } from 'idb-keyval'
+import {
+  createStore as createDatabase,
+  getMany,
+  keys,
+  promisifyRequest,
+  setMany,
+  type UseStore,
+} from 'idb-keyval'
 import { createStore } from 'zustand/vanilla'
 import type { ClassRules } from '../../../../lessons/exam/class-rules'
 import { jsonEqual } from '../../../../std/json-equal'
@@ -10,6 +17,7 @@ import {
   type RecordFile,
   type ResultEntry,
   resultEntryOf,
+  supersedes,
 } from './entries'
 
 /** These keep one student from filling the teacher's storage. The length is in characters. */
@@ -24,31 +32,38 @@ type Identity = Pick<Entry, 'kind' | 'id'> & { readonly student?: string }
 type EntryOf<Kind> = Extract<Entry, { kind: Kind }>
 
 const keyOf = ({ kind, student = '', id }: Identity) => `${kind}/${student}/${id}`
-const textKeyOf = ({ student, id }: Omit<Received, 'text'>) => `${TEXT_PREFIX}${student}/${id}`
+const textKeyOf = ({ student, id }: Pick<Received, 'student' | 'id'>) =>
+  `${TEXT_PREFIX}${student}/${id}`
 
 interface RecordState {
   /** Undefined until they are read. */
   readonly entries?: ReadonlyMap<string, Entry>
+  /** The keys of the results whose texts the browser has erased. */
+  readonly erased: readonly string[]
   readonly error?: string | undefined
 }
 
 export class ClassRecord {
-  readonly store = createStore<RecordState>(() => ({}))
+  readonly store = createStore<RecordState>(() => ({ erased: [] }))
   readonly classId: string
   readonly loaded: Promise<void>
   readonly #database: UseStore
   readonly #windows: BroadcastChannel
+  /** Reads and writes take turns, so that an older read never replaces a newer write in memory. */
+  #queue: Promise<unknown> = Promise.resolve()
 
   constructor(classId: string) {
     const name = `kubarium-record-${classId}`
     this.classId = classId
     this.#database = createDatabase(name, 'record')
     this.#windows = new BroadcastChannel(name)
-    this.loaded = this.#load().catch(() => this.store.setState({ error: STORAGE_ERROR }))
-    this.#windows.onmessage = ({ data }) =>
-      this.loaded.then(() =>
-        data.put ? this.#apply(data.put, data.removed) : this.store.setState(data),
-      )
+    this.loaded = this.refresh()
+    this.#windows.onmessage = ({ data }) => {
+      void this.#enqueue(async () => {
+        if (!data.put) this.store.setState(data)
+        else if (this.store.getState().entries) this.#apply(data.put, data.removed)
+      })
+    }
   }
 
   all<Kind extends Entry['kind']>(kind: Kind): EntryOf<Kind>[] {
@@ -67,16 +82,35 @@ export class ClassRecord {
     return this.find('rules', id)?.rules
   }
 
-  has(student: string, id: string): boolean {
-    return this.find('result', id, student) !== undefined
+  /** Whether the database has that result's text. False if it can't be read. */
+  has(student: string, id: string): Promise<boolean> {
+    return this.#database('readonly', (store) =>
+      promisifyRequest(store.count(textKeyOf({ student, id }))),
+    ).then(Boolean, () => false)
+  }
+
+  /** The results that had their texts at the latest `refresh`. */
+  intactResults(): ResultEntry[] {
+    const erased = new Set(this.store.getState().erased)
+    return this.all('result').filter((result) => !erased.has(keyOf(result)))
+  }
+
+  /**
+   * Compares memory with the database (SW4). It reads the entries that memory lacks, stores those
+   * that the browser has erased, and updates `erased`. A failure sets `error`.
+   */
+  refresh(): Promise<void> {
+    return this.#enqueue(() => this.#refresh()).catch(() => this.#setError(STORAGE_ERROR))
   }
 
   /** Returns false, and sets `error`, if the result isn't stored. */
   async add(student: string, id: string, text: string): Promise<boolean> {
-    const own = this.all('result').filter((result) => result.student === student)
+    const own = this.intactResults().filter((result) => result.student === student)
     const length = own.reduce((sum, result) => sum + result.length, text.length)
     if (own.length < STUDENT_RESULTS_MAX && length <= STUDENT_LENGTH_MAX) {
-      return this.write([], [{ id, student, text, atMs: Date.now() }])
+      // An erased result keeps its time, which decides the order of an exam's attempts.
+      const { atMs = Date.now() } = this.find('result', id, student) ?? {}
+      return this.write([], [{ id, student, text, atMs }])
     }
     const error = `${this.find('student', student)?.alias} has sent too many results. Ask for result files instead.`
     this.#setError(error)
@@ -90,28 +124,30 @@ export class ClassRecord {
     removed: readonly ResultEntry[] = [],
   ): Promise<boolean> {
     const known = this.store.getState().entries
-    const put = [...entries, ...received.map(resultEntryOf)].filter(
-      (entry) => !jsonEqual(entry, known?.get(keyOf(entry))),
-    )
+    const changed = entries.filter((entry) => !jsonEqual(entry, known?.get(keyOf(entry))))
+    const put = [...changed, ...received.map(resultEntryOf)]
     if (put.length === 0) return true
     try {
-      await this.#database('readwrite', (store) => {
-        for (const result of received) store.put(result.text, textKeyOf(result))
-        for (const entry of put) store.put(entry, keyOf(entry))
-        for (const key of [...removed.map(keyOf), ...removed.map(textKeyOf)]) store.delete(key)
-        return promisifyRequest(store.transaction)
+      await this.#enqueue(async () => {
+        await this.#database('readwrite', (store) => {
+          for (const result of received) store.put(result.text, textKeyOf(result))
+          for (const entry of put) store.put(entry, keyOf(entry))
+          for (const key of [...removed.map(keyOf), ...removed.map(textKeyOf)]) store.delete(key)
+          return promisifyRequest(store.transaction)
+        })
+        this.#windows.postMessage({ put, removed })
+        this.#apply(put, removed)
       })
     } catch {
       this.#setError(STORAGE_ERROR)
       return false
     }
     if (received.length > 0) this.#setError(undefined)
-    this.#windows.postMessage({ put, removed })
-    this.#apply(put, removed)
+    if (this.store.getState().erased.length > 0) await this.refresh()
     return true
   }
 
-  /** Leaves out the results that have been removed meanwhile. */
+  /** Leaves out the results that have been removed or erased. */
   async read(results: readonly ResultEntry[]): Promise<Received[]> {
     const texts = await getMany<string>(results.map(textKeyOf), this.#database)
     return results.flatMap(({ id, student, atMs }, index) =>
@@ -130,7 +166,9 @@ export class ClassRecord {
   }
 
   /** Adds what this record lacks. Its own names, lessons, rules and checks stay. */
-  merge(file: RecordFile): Promise<boolean> {
+  async merge(file: RecordFile): Promise<boolean> {
+    await this.refresh()
+    const isStored = await Promise.all(file.results.map(({ student, id }) => this.has(student, id)))
     const students = file.students.map((added) => {
       const own = this.find('student', added.id) ?? added
       return { ...own, days: [...new Set([...own.days, ...added.days])] }
@@ -140,7 +178,7 @@ export class ClassRecord {
       .filter(({ id }) => !this.find('lesson', id))
       .map(({ allowsOneAttempt: _, ...lesson }) => lesson)
     const rules = file.rules.filter(({ id }) => !this.rulesOf(id))
-    const results = file.results.filter(({ student, id }) => !this.has(student, id))
+    const results = file.results.filter((_, index) => !isStored[index])
     return this.write([...students, ...lessons, ...rules], results)
   }
 
@@ -149,16 +187,34 @@ export class ClassRecord {
     this.#windows.postMessage({ error })
   }
 
-  async #load(): Promise<void> {
-    const range = IDBKeyRange.upperBound(TEXT_PREFIX)
-    const stored = await this.#database('readonly', (all) =>
-      promisifyRequest<Entry[]>(all.getAll(range)),
-    )
-    const migrated = stored.flatMap((entry) =>
-      entry.kind === 'lesson' ? migratedRules(entry) : [],
-    )
-    // Stored rules replace the migrated ones.
-    this.#apply([...migrated, ...stored], [])
+  #enqueue(task: () => Promise<void>): Promise<void> {
+    const done = this.#queue.then(task)
+    // The caller handles a failure.
+    this.#queue = done.catch(() => {})
+    return done
+  }
+
+  async #refresh(): Promise<void> {
+    const stored = new Set(await keys<string>(this.#database))
+    const { entries: known } = this.store.getState()
+    const unknown = [...stored].filter((key) => key < TEXT_PREFIX && !known?.has(key))
+    if (!known || unknown.length > 0) {
+      const read = (await getMany<Entry>(unknown, this.#database)).flatMap((entry) => entry ?? [])
+      const migrated = read.flatMap((entry) =>
+        entry.kind === 'lesson' ? migratedRules(entry) : [],
+      )
+      // Stored rules replace the migrated ones.
+      this.#apply([...migrated.filter(({ id }) => !this.rulesOf(id)), ...read], [])
+    }
+    const results = this.all('result')
+    const hasText = (result: ResultEntry) => stored.has(textKeyOf(result))
+    // Another window may just have removed a superseded result.
+    const erased = results
+      .filter((old) => !hasText(old) && !results.some((later) => supersedes(later, old)))
+      .map(keyOf)
+    if (!jsonEqual(erased, this.store.getState().erased)) this.store.setState({ erased })
+    const missing = [...(known ?? [])].filter(([key]) => !stored.has(key))
+    if (missing.length > 0) await setMany(missing, this.#database)
   }
 
   #apply(put: readonly Entry[], removed: readonly Entry[]): void {

@@ -115,6 +115,15 @@ export function resultEntryOf({ text, ...received }: Received): ResultEntry {
   return { kind: 'result', ...received, length: text.length, ...claims }
 }
 
+/** Whether `later` is verified, and proves every step of the same student's `earlier` result. */
+export function supersedes(later: ResultEntry, earlier: ResultEntry): boolean {
+  const proven = later.check?.steps
+  if (!proven || earlier.student !== later.student || earlier.lesson !== later.lesson) return false
+  // A file has no checks, so the claimed steps must be proven too.
+  const steps = earlier.steps && [...earlier.steps, ...(earlier.check?.steps ?? [])]
+  return earlier.atMs < later.atMs && steps?.every((step) => proven.includes(step)) === true
+}
+
 /** It has no checks, so a file can't make a result look verified. */
 export interface RecordFile {
   readonly classId: string

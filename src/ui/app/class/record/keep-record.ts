@@ -12,12 +12,15 @@ import { notify } from '../../../session/view/ui-state'
 import { parseDestination } from '../destination'
 import { teachingStore } from '../teaching'
 import type { ClassRecord } from './class-record'
+import { erasureText } from './record-backup'
 import { openRecord, verifyAgain } from './verifying'
 
 export async function keepRecord(page: Page, client: TeacherClient): Promise<void> {
   await waitFor([client.store], () => client.store.getState().info !== undefined)
   const record = openRecord(client.store.getState().info!.classId)
-  record.store.subscribe(({ error }, before) => {
+  record.store.subscribe(({ error, erased }, before) => {
+    const erasure = before.erased.length === 0 && erasureText({ erased })
+    if (erasure) notify(page, erasure, 'bad')
     if (error && error !== before.error) notify(page, error, 'bad')
   })
   await record.loaded

@@ -3,8 +3,10 @@ import { createStore as createDatabase, get, set } from 'idb-keyval'
 import { createStore } from 'zustand/vanilla'
 import { fnv1a32 } from '../../../../std/hash'
 import { downloadText } from '../../../base/sharing/download'
+import { formatCount } from '../../../base/words'
+import { hasOtherRules, nextContent } from './backup-content'
 import type { ClassRecord } from './class-record'
-import { serializeRecord } from './entries'
+import { parseRecord, serializeRecord } from './entries'
 
 /** A term's record has many megabytes, and results arrive in bursts. */
 const WRITE_INTERVAL_MS = 3000
@@ -15,8 +17,8 @@ export type RecordFileHandle = FileSystemFileHandle &
   Record<'queryPermission' | 'requestPermission', PermissionMethod>
 
 interface Stored {
-  /** The latest download or write. */
-  readonly saved?: { readonly atMs: number; readonly revision: number }
+  /** The latest write or download. The page can't detect that the user canceled a download. */
+  readonly saved?: { readonly atMs: number; readonly revision: number; readonly isDownload?: true }
   readonly handle?: RecordFileHandle | undefined
   /** The latest write to `handle`. Before the first, it has only the size of the chosen file. */
   readonly written?: { readonly revision?: number; readonly sizeBytes: number } | undefined
@@ -26,8 +28,20 @@ interface Stored {
 export const BACKUP_PROBLEMS = {
   permission: "The browser needs your permission to keep the record's file current.",
   changed:
-    "Something else changed the record's file, so it isn't kept current. To add those changes, stop saving, and choose it again.",
+    "Something else changed the record's file, so it isn't kept current. Stop saving, and choose a file of this class.",
+  ahead:
+    "The record's file has results or rules that the record lacks, so it isn't overwritten. In the record, press Restore from file.",
   failed: "The record's file can't be written. It may have moved, or its disk may be full.",
+}
+
+/** Undefined unless the browser has erased results that haven't come back. */
+export function erasureText({
+  erased,
+}: {
+  readonly erased: readonly string[]
+}): string | undefined {
+  if (erased.length === 0) return undefined
+  return `The browser has erased the work behind ${formatCount(erased.length, 'result')}. Restore the record from a saved file, or ask the students to reload.`
 }
 
 interface BackupState extends Stored {
@@ -39,8 +53,12 @@ export function contentHashOf(record: ClassRecord): number {
   const lines = [...(record.store.getState().entries ?? [])].map(([key, entry]) =>
     entry.kind === 'result' ? key : JSON.stringify(entry),
   )
-  return fnv1a32(lines.sort().join())
+  return fnv1a32([...lines, ...record.store.getState().erased].sort().join())
 }
+
+/** The name of a downloaded file, without its extension. Swedish dates have the form of ISO 8601. */
+export const fileNameOf = ({ classId }: ClassRecord): string =>
+  `kubarium-record-${classId.slice(0, 8)}-${new Date().toLocaleDateString('sv')}`
 
 export class RecordBackup {
   readonly store = createStore<BackupState>(() => ({}))
@@ -53,8 +71,8 @@ export class RecordBackup {
     this.#windows = new BroadcastChannel(`kubarium-backup-${record.classId}`)
     this.#windows.onmessage = ({ data }) => this.store.setState(data, true)
     let isScheduled = false
-    record.store.subscribe(() => {
-      if (isScheduled) return
+    record.store.subscribe(({ entries, erased }, before) => {
+      if (isScheduled || (entries === before.entries && erased === before.erased)) return
       isScheduled = true
       setTimeout(() => {
         isScheduled = false
@@ -65,8 +83,12 @@ export class RecordBackup {
   }
 
   async download(): Promise<void> {
-    const saved = { atMs: Date.now(), revision: contentHashOf(this.#record) }
-    downloadText('kubarium-record.json', serializeRecord(await this.#record.toFile()))
+    const record = this.#record
+    await record.refresh()
+    const saved = { atMs: Date.now(), revision: contentHashOf(record), isDownload: true } as const
+    // Another name keeps the teacher from replacing a whole backup with this one.
+    const suffix = record.store.getState().erased.length > 0 ? '-incomplete' : ''
+    downloadText(`${fileNameOf(record)}${suffix}.json`, serializeRecord(await record.toFile()))
     await this.sync({ saved })
   }
 
@@ -89,7 +111,10 @@ export class RecordBackup {
   async sync(changes: Stored = {}): Promise<void> {
     const { classId } = this.#record
     const update = async () => {
-      const before = { ...(await get<Stored>(classId, this.#database)), ...changes }
+      await this.#record.refresh()
+      // If the browser has erased the database, this window still has the file's handle.
+      const { problem: _, ...remembered } = this.store.getState()
+      const before = { ...((await get<Stored>(classId, this.#database)) ?? remembered), ...changes }
       const outcome = await this.#write(before).catch((): BackupState => ({ problem: 'failed' }))
       const { problem, ...stored } = { ...before, ...outcome }
       await set(classId, stored, this.#database)
@@ -107,12 +132,17 @@ export class RecordBackup {
     if (!handle || !this.#record.store.getState().entries) return {}
     if ((await handle.queryPermission({ mode: 'readwrite' })) !== 'granted')
       return { problem: 'permission' }
+    const record = this.#record
+    const file = await handle.getFile()
     // Tools that synchronize folders change a file's time, so the size decides.
-    if (written && (await handle.getFile()).size !== written.sizeBytes)
-      return { problem: 'changed' }
-    const revision = contentHashOf(this.#record)
-    if (revision === written?.revision) return {}
-    const content = new Blob([serializeRecord(await this.#record.toFile())])
+    const isOwn = file.size === written?.sizeBytes
+    const revision = contentHashOf(record)
+    if (isOwn && revision === written.revision) return {}
+    const old = parseRecord(await file.text())
+    if (typeof old === 'string' || old.classId !== record.classId) return { problem: 'changed' }
+    const next = await nextContent(record, old)
+    if (!next || (!isOwn && hasOtherRules(record, old))) return { problem: 'ahead' }
+    const content = new Blob([serializeRecord(next)])
     // The browser replaces the file only at `close`, so a failed write leaves the previous content.
     const stream = await handle.createWritable()
     await stream.write(content)

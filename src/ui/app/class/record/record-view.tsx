@@ -12,7 +12,7 @@ import { parseRecord, type RecordFile, type RulesEntry } from './entries'
 import { isPending, isRejected } from './grade'
 import { GradeTable } from './grade-table'
 import { gradesCsv } from './grades'
-import { backupOf } from './record-backup'
+import { backupOf, fileNameOf } from './record-backup'
 import { mergeFile } from './rule-changes'
 import { RuleSwitches } from './rule-switches'
 import { openRecord, verifyAgain } from './verifying'
@@ -23,23 +23,26 @@ const OTHER_CLASS = "This file is of another class. Adding it can't be undone."
 interface Proposal {
   readonly id: string
   readonly rules: Partial<ClassRules>
-  readonly isFromFile?: boolean
+  /** Undefined unless the rules are from a file. */
+  readonly onAnswer?: () => void
 }
 
 export function RecordView(props: { readonly classId: string; readonly showsNames: boolean }) {
   const record = openRecord(props.classId)
   const { entries, error } = useStore(record.store)
   const [status, setStatus] = useState<{ text?: string; otherClass?: RecordFile }>({})
-  const [[proposal, ...laterProposals], setProposals] = useState<readonly Proposal[]>([])
+  const [proposal, setProposal] = useState<Proposal>()
   const [focused, setFocused] = useState<string>()
   const results = record.all('result').filter(({ steps }) => steps)
-  const left = results.filter(isPending).length
+  const left = record.intactResults().filter(isPending).length
   const fail = (cause: unknown) =>
     setStatus({ text: `The file couldn't be read or saved: ${cause}` })
   const merge = async (file: RecordFile) => {
     setStatus({ text: 'Adding the file…' })
     const unconfirmed = await mergeFile(record, file)
-    setProposals(unconfirmed?.map((entry) => ({ ...entry, isFromFile: true })) ?? [])
+    // A backup may overwrite the file's rules once this returns.
+    for (const entry of unconfirmed ?? [])
+      await new Promise<void>((onAnswer) => setProposal({ ...entry, onAnswer }))
     setStatus(unconfirmed ? { text: 'Added the file to this record.' } : {})
     return unconfirmed !== undefined
   }
@@ -52,15 +55,17 @@ export function RecordView(props: { readonly classId: string; readonly showsName
   }
   if (!entries) return <p role="status">{error ?? 'Opening the record…'}</p>
   if (proposal) {
-    const { id, rules, isFromFile } = proposal
+    const { id, rules, onAnswer } = proposal
     const draft: RulesEntry = {
       kind: 'rules',
       id,
       rules: { ...openRules, ...record.rulesOf(id), ...rules },
     }
-    const close = () => {
-      setProposals(laterProposals)
+    const close = (isAnswered: boolean) => {
+      setProposal(undefined)
       setFocused(id)
+      if (isAnswered) onAnswer?.()
+      else setStatus({})
     }
     return (
       <ConfirmRules
@@ -70,15 +75,15 @@ export function RecordView(props: { readonly classId: string; readonly showsName
         showsNames={props.showsNames}
         submitLabel="Change rules"
         onConfirm={() => record.write([draft]).then(close)}
-        onCancel={close}
+        onCancel={() => close(true)}
       >
-        {isFromFile ? (
+        {onAnswer ? (
           <p>The file's results were added, but the file has other rules for this exam.</p>
         ) : (
           <RuleSwitches
             record={record}
             draft={draft}
-            onChange={(changes) => setProposals([{ id, rules: { ...rules, ...changes } }])}
+            onChange={(changes) => setProposal({ id, rules: { ...rules, ...changes } })}
           />
         )}
         <p className="text-muted">Students get new rules when you next bring them to this exam.</p>
@@ -88,7 +93,9 @@ export function RecordView(props: { readonly classId: string; readonly showsName
   return (
     <div className="grid grid-cols-[minmax(0,1fr)] gap-3 text-sm" data-testid="record">
       <div className="flex flex-wrap items-center gap-1.5">
-        <Button onClick={() => downloadText('kubarium-record.csv', gradesCsv(record), 'text/csv')}>
+        <Button
+          onClick={() => downloadText(`${fileNameOf(record)}.csv`, gradesCsv(record), 'text/csv')}
+        >
           Export CSV
         </Button>
         <Button onClick={() => backupOf(record).download().catch(fail)}>Save record</Button>
@@ -119,7 +126,7 @@ export function RecordView(props: { readonly classId: string; readonly showsName
       </p>
       <GradeTable
         focused={focused}
-        onChangeRules={(id) => setProposals([{ id, rules: {} }])}
+        onChangeRules={(id) => setProposal({ id, rules: {} })}
         record={record}
         showsNames={props.showsNames}
       />

@@ -58,6 +58,7 @@ it('CL23 CL25 keeps the scores of both records of fb58020e', async () => {
 
   // The entries as format 1 stored them. Nothing replays this record, so its checks have to stay.
   const entries = [...oneAttempt.students, ...oneAttempt.lessons, ...verified.all('result')]
+  await (await load('upgraded')).write([], oneAttempt.results)
   await (await load('upgraded')).write(entries)
   const record = await load('upgraded')
   await verifyAgain(record)

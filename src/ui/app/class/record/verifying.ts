@@ -6,8 +6,11 @@ import { checkFile, resultRows } from '../../../../lessons/results/result-rows'
 import { pageVerifier } from '../../../lessons/homework/page-verifier'
 import { THIS_BUILD } from '../../../session/runs/this-build'
 import { ClassRecord } from './class-record'
-import type { Check, ResultEntry } from './entries'
+import { type Check, type ResultEntry, supersedes } from './entries'
 import { isPending, isRejected } from './grade'
+
+/** The browser sends no event when it erases a database. */
+const REFRESH_INTERVAL_MS = 5000
 
 const records = new Map<string, ClassRecord>()
 
@@ -17,8 +20,10 @@ export function openRecord(classId: string): ClassRecord {
   const record = new ClassRecord(classId)
   let isVerifying = false
   records.set(classId, record)
-  record.store.subscribe(async ({ entries }, before) => {
-    if (isVerifying || entries === before.entries || !nextIn(record)) return
+  setInterval(() => record.refresh(), REFRESH_INTERVAL_MS)
+  record.store.subscribe(async ({ entries, erased }, before) => {
+    const isSame = entries === before.entries && erased === before.erased
+    if (isVerifying || isSame || !nextIn(record)) return
     isVerifying = true
     const verify = async () => {
       while (await verifyNext(record));
@@ -32,13 +37,13 @@ export function openRecord(classId: string): ClassRecord {
 
 /** A replay also fails if the lesson is missing, or if the engine can't be downloaded. */
 export function verifyAgain(record: ClassRecord): Promise<boolean> {
-  const rejected = record.all('result').filter(isRejected)
+  const rejected = record.intactResults().filter(isRejected)
   return record.write(rejected.map(({ check: _, ...result }) => result))
 }
 
 const nextIn = (record: ClassRecord): ResultEntry | undefined =>
   record
-    .all('result')
+    .intactResults()
     .filter(isPending)
     .sort((a, b) => b.atMs - a.atMs)[0]
 
@@ -50,15 +55,10 @@ async function verifyNext(record: ClassRecord): Promise<boolean> {
   const check = await replay(record, result).catch(
     (error): Check => ({ notes: [`The replay failed: ${error}`] }),
   )
-  const isCovered = (old: ResultEntry) =>
-    old.student === result.student &&
-    old.lesson === result.lesson &&
-    old.atMs < result.atMs &&
-    (old.check?.steps ?? old.steps)?.every((step) => check.steps?.includes(step))
   // Another window may have removed or verified the result meanwhile.
   const current = record.find('result', result.id, result.student)
   if (!current || current.check?.score) return true
-  const covered = check.steps && record.all('result').filter(isCovered)
+  const covered = record.all('result').filter((old) => supersedes({ ...result, check }, old))
   if (!(await record.write([{ ...result, check }], [], covered))) return false
   // The teacher's copy may have arrived meanwhile.
   return copy === record.find('lesson', result.lesson) || verifyAgain(record)
@@ -75,10 +75,11 @@ async function replay(record: ClassRecord, result: ResultEntry): Promise<Check> 
     (await findLesson(result.lesson)?.loadText()) ?? record.find('lesson', result.lesson)?.text
   const parsed = parseLesson(text ?? '')
   const [received] = await record.read([result])
-  if (!result.lesson) return checkUnreadable(received?.text ?? '')
+  if (!received) return { notes: ['The browser has erased this result.'] }
+  if (!result.lesson) return checkUnreadable(received.text)
   if (!parsed.ok) return { notes: ['Open this lesson once, because your copy has its checks.'] }
   const verifier = pageVerifier(parsed.lesson, new AbortController().signal)
-  const checked = await checkFile('', received?.text ?? '', verifier)
+  const checked = await checkFile('', received.text, verifier)
   // The id has chosen the lesson. A student's page lacks the title of an own lesson that isn't open.
   const claims = checked.claims && { ...checked.claims, lesson: parsed.lesson.title }
   const {
