@@ -1,7 +1,9 @@
 // The user's progress in all lessons, which every browser tab reads and writes.
-import { readSetting, writeSetting } from '../base/saved-data'
+import { readSetting, storageKey, writeSetting } from '../base/saved-data'
 import type { Page } from '../session/owners/page'
 import { pageStore, perPage } from '../session/owners/stores'
+import { openWorkOf } from '../session/runs/open-work'
+import { mergeProgress } from './merge-progress'
 import {
   countOf,
   fieldsOf,
@@ -18,12 +20,23 @@ import {
 
 const readProgress = (): Progress => parseProgress(readSetting('progress')) ?? noProgress
 
-/** `isStored` is false while the latest change is only in memory, because `localStorage` didn't take it. */
-const lastWriteOf = perPage(() => ({ isStored: true }))
+/**
+ * `base` is the stored progress on which this page's changes build, while `localStorage` doesn't take
+ * them. It is undefined if all changes are stored.
+ */
+const unstoredOf = perPage<{ base?: Progress | undefined }>(() => ({}))
 
 export const progressStore = pageStore<Progress>(readProgress, (store, page) => {
-  const reload = () => lastWriteOf(page).isStored && store.setState(readProgress(), true)
+  const unstored = unstoredOf(page)
+  const reload = ({ key }: StorageEvent) => {
+    if (key === storageKey('progress') && !unstored.base) store.setState(readProgress(), true)
+  }
   globalThis.addEventListener?.('storage', reload, { signal: page.ended })
+  openWorkOf(page).add((isErased) => {
+    if (isErased && store.getState() !== noProgress) unstored.base = noProgress
+    if (unstored.base) updateProgress(page, (progress) => progress)
+    return !unstored.base
+  })
 })
 
 /**
@@ -32,12 +45,14 @@ export const progressStore = pageStore<Progress>(readProgress, (store, page) => 
  */
 export function updateProgress(page: Page, change: (progress: Progress) => Progress): void {
   const stored = readSetting('progress')
-  const lastWrite = lastWriteOf(page)
+  const unstored = unstoredOf(page)
+  const own = progressStore(page).getState()
+  const theirs = parseProgress(stored)
   const next = change(
-    (lastWrite.isStored && parseProgress(stored)) || progressStore(page).getState(),
+    theirs && unstored.base ? mergeProgress(unstored.base, own, theirs) : (theirs ?? own),
   )
   const isNewer = (countOf(fieldsOf(stored).format) ?? 0) > PROGRESS_FORMAT
-  lastWrite.isStored = !isNewer && writeSetting('progress', next)
+  unstored.base = !isNewer && writeSetting('progress', next) ? undefined : (theirs ?? noProgress)
   progressStore(page).setState(next, true)
 }
 

@@ -81,8 +81,8 @@ function read(key: string): unknown {
  */
 const lastSyncedTexts = perPage(() => new Map<string, string>())
 /**
- * Maps a tab id to a new storage id after another window has written different text under the
- * original id.
+ * The storage ids that differ from their tab's id, because another window has written different
+ * text under that id, or because the tab replaced another.
  */
 const forkedStorageIds = perPage(() => new Map<string, string>())
 
@@ -114,11 +114,21 @@ export function persistTab(page: Page, tab: Tab): boolean {
   return isPersisted
 }
 
+/** Stores the tab `id` under the key of the tab that it replaces, so that one write does both. */
+export function replaceStoredTab(page: Page, replacedId: string, id: string): void {
+  forkedStorageIds(page).set(id, storageIdOf(page, replacedId))
+}
+
 export function persistTabOrder(page: Page, order: readonly string[], active: string): boolean {
   return write(indexKey(), {
     order: order.map((id) => storageIdOf(page, id)),
     active: storageIdOf(page, active),
   } satisfies StoredIndex)
+}
+
+/** After the browser has erased the tabs, another window's text no longer builds on this one's. */
+export function forgetStoredTexts(page: Page): void {
+  lastSyncedTexts(page).clear()
 }
 
 export function removeStoredTab(page: Page, id: string): void {

@@ -3,13 +3,16 @@ import { demoFile, demoManifest } from '../../../lessons/demo/manifest'
 import { readSetting } from '../../base/saved-data'
 import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'
+import { openWorkOf } from '../../session/runs/open-work'
 import { firstExample } from '../examples/first'
 import {
   directoryOf,
+  forgetStoredTexts,
   persistTab,
   persistTabOrder,
   readTabs,
   removeStoredTab,
+  replaceStoredTab,
   START_CURSOR,
   type Tab,
   type TabOwner,
@@ -113,7 +116,9 @@ function initialTabs(page: Page): Pick<TabsState, 'tabs' | 'active'> {
 export const tabsStore = pageStore<TabsState>((set, get, page) => {
   const change = (changes: Partial<TabsState>) => {
     set(changes)
-    const { tabs, active } = get()
+    const { tabs, active, unpersisted } = get()
+    const open = unpersisted.filter((id) => tabs.some((tab) => tab.id === id))
+    if (open.length < unpersisted.length) set({ unpersisted: open })
     persistTabOrder(
       page,
       tabs.map(({ id }) => id),
@@ -128,6 +133,14 @@ export const tabsStore = pageStore<TabsState>((set, get, page) => {
     change({ tabs: [...get().tabs, tab], active: tab.id })
     get().persist(tab.id)
   }
+  openWorkOf(page).add((isErased) => {
+    const { tabs, unpersisted, persist } = get()
+    if (isErased) forgetStoredTexts(page)
+    for (const id of isErased ? tabs.map((tab) => tab.id) : unpersisted) persist(id)
+    if (isErased) change({})
+    // An unpersisted tab has its own warning.
+    return true
+  })
   return {
     ...initialTabs(page),
     closed: [],
@@ -150,11 +163,11 @@ export const tabsStore = pageStore<TabsState>((set, get, page) => {
       if (existing.text === text && !owner) return
       const { chart, app } = owner ?? existing
       const fresh = { ...newTab(name, text), chart, app }
+      replaceStoredTab(page, existing.id, fresh.id)
       change({
         tabs: tabs.map((tab) => (tab === existing ? fresh : tab)),
         active: active === existing.id ? fresh.id : active,
       })
-      removeStoredTab(page, existing.id)
       get().persist(fresh.id)
     },
     writeBeside(id, name, text) {

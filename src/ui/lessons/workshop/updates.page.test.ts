@@ -97,7 +97,7 @@ it('keeps the place and the edits when the files at a URL change', async () => {
   expect(page.text('workshop')).not.toContain('Keep mine')
 })
 
-it('offers to continue a folder with the same name and similar paths', async () => {
+it('SW5 offers to continue a folder with the same name and similar paths', async () => {
   const page = await renderPage({ spec })
   drop(page, course)
   await press(page, 'Next: Two')

@@ -9,8 +9,9 @@ import { shareStructure } from '../sources/structural-sharing'
 import { workshopStore } from '../teaching/open-workshop'
 import { spoilersOf } from '../teaching/spoilers'
 import { uiStore } from '../view/ui-state'
+import { lossStore, saveOpenWork } from './open-work'
 import { setReliableInterval } from './reliable-interval'
-import { BACKGROUND_TIMEOUT_MS, findRun, putRun, type StoredRun } from './storage'
+import { findListedRun, putRun, type StoredRun, setRunName } from './storage'
 import { pruneOldRuns, releaseOtherRuns, setTabRunId } from './tab-run'
 import { taskStore } from './task'
 import { THIS_BUILD } from './this-build'
@@ -21,6 +22,8 @@ import { workerCountOf } from './worker-count'
  * busy computer.
  */
 const PERSIST_INTERVAL_MS = 400
+/** How often the page checks that its work is still stored, because browsers erase it without an event. */
+const CHECK_INTERVAL_MS = 2000
 /** The longest that `flushRun` waits, so that the user can leave an unresponsive cluster. */
 const FLUSH_TIMEOUT_MS = 500
 
@@ -44,6 +47,7 @@ export function persistRun(run: Run): void {
   const persister = new RunPersister(run)
   const write = () => persister.write()
   persistenceOf(run).persister = persister
+  if (run.start.isPreviousLost) lossStore(run.page).setState({ lost: 'run' })
   present.onClose(setReliableInterval(present, PERSIST_INTERVAL_MS, write))
   // Persist the run when the tab is hidden, because the browser may discard a background tab
   // without any further event.
@@ -68,9 +72,12 @@ class RunPersister {
   readonly #run: Run
   readonly #session: Session
   readonly #id: string | undefined
-  readonly #hasSettings = canWriteSettings()
+  #hasSettings = false
   #last: StoredRun | undefined
   #outcome: Outcome | undefined
+  #name: string | undefined
+  #checkedAtMs = 0
+  #isOpenWorkStored = true
   #isQueued = false
 
   constructor(run: Run) {
@@ -95,7 +102,9 @@ class RunPersister {
         // This run is stored even if the old ones can't be deleted.
         if (this.#last && isNew) await pruneOldRuns().catch(() => {})
         if (!isTabRun) throw new Error('sessionStorage is blocked or full')
+        this.#hasSettings ||= canWriteSettings()
         if (!this.#hasSettings) throw new Error('localStorage is blocked or full')
+        if (!this.#isOpenWorkStored) throw new Error('storage is full')
         persistenceStatusStore(this.#session.page).setState({ failure: undefined })
       } catch (error) {
         if (!this.#session.ended.aborted)
@@ -104,12 +113,24 @@ class RunPersister {
     })
   }
 
+  /** Compares memory with the database (SW4). A run that is gone is written again whole. */
+  async #check(id: string): Promise<void> {
+    const stored = await findListedRun(id)
+    this.#checkedAtMs = Date.now()
+    // A resumed run is already stored up to its last write: append only the inputs after that.
+    this.#last = stored && (this.#last ?? stored)
+    if (stored) this.#name = stored.name
+    else this.#outcome = undefined
+    this.#isOpenWorkStored = await saveOpenWork(this.#session.page)
+    if (!stored && this.#name) await setRunName(id, this.#name)
+  }
+
   async #write(): Promise<void> {
     const { engine: client, lab, spec } = this.#session
     const id = this.#id
     if (id === undefined) throw new Error('this browser lets pages keep nothing')
-    // A resumed run is already stored up to its last write: append only the inputs after that.
-    this.#last ??= await findRun(id, BACKGROUND_TIMEOUT_MS)
+    if (!this.#last || Math.abs(Date.now() - this.#checkedAtMs) >= CHECK_INTERVAL_MS)
+      await this.#check(id)
     const before = this.#last
     if (!isUp(lab.get())) return
     // It is read first, so that it never counts a script whose input isn't stored.
@@ -139,12 +160,14 @@ class RunPersister {
       pieces: (before?.pieces ?? 0) + (inputs.length > 0 ? 1 : 0),
       inputs: (before?.inputs ?? 0) + inputs.length,
     }
-    await putRun(run, {
+    const isWritten = await putRun(run, {
       inputs,
+      isPartial: before !== undefined,
       copy: before ? undefined : this.#run.start.copy,
       ...(outcome.objects === this.#outcome?.objects ? {} : { objects }),
       ...(outcome.state === this.#outcome?.state ? {} : { state }),
     })
+    if (!isWritten) return this.#check(id).then(() => this.#write())
     this.#last = run
     this.#outcome = outcome
   }

@@ -22,7 +22,7 @@ const keyOf = ({ lessonId, step }: Proof) => `${prefixOf(lessonId)}${step}`
 /** The proofs that this tab has read or written, by key. */
 const loaded = new Map<string, Proof>()
 /** The proofs that are only in memory, because their write is pending or has failed. */
-const unstored = new WeakSet<Proof>()
+const unstored = new WeakMap<Proof, 'pending' | 'failed'>()
 
 async function keysWith(prefix: string): Promise<string[]> {
   return (await keys<string>(store())).filter((key) => key.startsWith(prefix))
@@ -54,13 +54,21 @@ export async function readProofs(lessonId: string): Promise<void> {
 /** Adds or replaces a step's proof. `proofsOf` returns it at once, even if it can't be stored. */
 export async function putProof(proof: Proof): Promise<void> {
   loaded.set(keyOf(proof), proof)
-  unstored.add(proof)
+  unstored.set(proof, 'pending')
   try {
     await set(keyOf(proof), proof, store())
     unstored.delete(proof)
   } catch {
-    // The page reports failing storage when it writes the tab's run.
+    unstored.set(proof, 'failed')
   }
+}
+
+/** Repeats the writes that have failed, or all writes if `isErased`. False if one fails. */
+export async function saveProofs(isErased: boolean): Promise<boolean> {
+  const hasFailed = (proof: Proof) => unstored.get(proof) === 'failed'
+  const due = [...loaded.values()].filter((proof) => isErased || hasFailed(proof))
+  await Promise.all(due.map(putProof))
+  return !due.some(hasFailed)
 }
 
 export async function deleteProofs(proofs: readonly Proof[]): Promise<void> {

@@ -35,6 +35,8 @@ export interface RunStart {
   /** Undefined unless the run began as a copy of a real cluster. */
   readonly copy?: CopyRecord | undefined
   readonly workshop?: WorkshopProgress | undefined
+  /** Whether the tab was to resume a run that is no longer stored. */
+  readonly isPreviousLost?: boolean
   /** Whether the run has the demo app and its guide. */
   readonly isFirstVisit?: boolean
   /** What the page shows while a new cluster boots. Undefined if it shows the boot. */

@@ -1,6 +1,15 @@
 // Stores runs in IndexedDB. docs/develop/stored-formats.md describes the keys and records.
 
-import { createStore, delMany, get, getMany, keys, setMany, type UseStore } from 'idb-keyval'
+import {
+  createStore,
+  delMany,
+  get,
+  getMany,
+  keys,
+  promisifyRequest,
+  setMany,
+  type UseStore,
+} from 'idb-keyval'
 import type { KubeObject } from '../../../api/object'
 import type { Build } from '../../../lab/runs/build'
 import type { FinalState, Outcome } from '../../../lab/runs/outcome'
@@ -76,17 +85,27 @@ const nameKey = (id: string) => `${id}/name`
 interface RunUpdate extends Partial<Outcome> {
   readonly inputs: readonly Input[]
   readonly copy?: CopyRecord | undefined
+  /** Whether the update builds on an earlier write. */
+  readonly isPartial?: boolean
 }
 
-/** Writes a run's record and its changed data in one transaction. */
-export async function putRun(run: StoredRun, update: RunUpdate): Promise<void> {
+/**
+ * Writes a run's record and its changed data in one transaction. Returns false, and writes nothing,
+ * if the update is partial and the run is no longer stored.
+ */
+export function putRun(run: StoredRun, update: RunUpdate): Promise<boolean> {
   const { inputs, objects, state, copy } = update
   const entries: [string, unknown][] = [[run.id, run]]
   if (inputs.length > 0) entries.push([pieceKey(run.id, run.pieces - 1), inputs])
   if (objects) entries.push([objectsKey(run.id), objects])
   if (state) entries.push([stateKey(run.id), state])
   if (copy) entries.push([copyKey(run.id), copy])
-  await setMany(entries, store(BACKGROUND_TIMEOUT_MS))
+  return store(BACKGROUND_TIMEOUT_MS)('readwrite', async (runs) => {
+    if (update.isPartial && (await promisifyRequest(runs.count(run.id))) === 0) return false
+    for (const [key, value] of entries) runs.put(value, key)
+    await promisifyRequest(runs.transaction)
+    return true
+  })
 }
 
 /**
@@ -100,8 +119,14 @@ export async function pastOf(run: StoredRun): Promise<RunHistory | undefined> {
   return inputs.length === run.inputs ? { inputs, time: run.time } : undefined
 }
 
-export function findRun(id: string, timeoutMs?: number): Promise<StoredRun | undefined> {
-  return get<StoredRun>(id, store(timeoutMs))
+export function findRun(id: string): Promise<StoredRun | undefined> {
+  return get<StoredRun>(id, store())
+}
+
+/** Like `findRun`, with the run's name. */
+export async function findListedRun(id: string): Promise<ListedRun | undefined> {
+  const [run, name] = await getMany([id, nameKey(id)], store(BACKGROUND_TIMEOUT_MS))
+  return run && { ...run, name }
 }
 
 export async function outcomeOf(id: string): Promise<Outcome> {

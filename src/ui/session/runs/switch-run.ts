@@ -50,5 +50,6 @@ export async function restartRun(run: Run, spec: ClusterSpec): Promise<void> {
 
 /** Restores only the final state of a recorded run. */
 export async function skipHistory(run: Run): Promise<void> {
-  await switchRun(run, withHistorySkipped({ ...run.start, id: await claimNewRunId() }))
+  const workshop = workshopStore(run).getState().progress
+  await switchRun(run, withHistorySkipped({ ...run.start, workshop, id: await claimNewRunId() }))
 }

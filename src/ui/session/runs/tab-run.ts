@@ -4,7 +4,7 @@ import { type RunHistory, withoutHistory } from '../../../lab/runs/run'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../../lab/spec/spec'
 import { isEmbedded } from '../../base/modes/embedded'
 import { randomUuid } from '../../base/random-uuid'
-import { readSetting, storageKey } from '../../base/saved-data'
+import { readSetting, storageKey, storageName } from '../../base/saved-data'
 import { storedLessonType } from '../teaching/open-lesson'
 import { lockManager } from './locks'
 import type { RunStart } from './run-start'
@@ -20,6 +20,7 @@ import {
   type StoredRun,
 } from './storage'
 import { THIS_BUILD } from './this-build'
+import { workshopIdentity } from './workshop-progress'
 
 /** Also the prefix of lock names. */
 const RUN_ID_KEY = storageKey('run')
@@ -76,7 +77,10 @@ async function resumeTabRun(spec: ClusterSpec): Promise<RunStart> {
   const start = id ? await loadRunStart(id, hasLock) : undefined
   // A restore repairs objects, which no result may contain. The lesson replays its attempt itself.
   const isOutdatedAttempt = start?.past?.restore && storedLessonType()
-  return start && !isOutdatedAttempt ? start : { spec, id: await claimNewRunId() }
+  if (start && !isOutdatedAttempt) return start
+  // The attempts at a SCORM package share the tab's key, but each has its own database.
+  const isPreviousLost = id !== null && !start && RUN_ID_KEY.startsWith(`${storageName}.`)
+  return { spec, id: await claimNewRunId(), isPreviousLost }
 }
 
 async function loadRunStart(id: string, hasLock: boolean): Promise<RunStart | undefined> {
@@ -186,14 +190,13 @@ export function setTabRunId(id: string): boolean {
   }
 }
 
-/** Deletes the oldest unnamed runs beyond `UNNAMED_RUNS_MAX`. A course keeps its latest run for good. */
+/** Deletes the oldest unnamed runs beyond `UNNAMED_RUNS_MAX`. A workshop keeps its latest run (SW6). */
 export async function pruneOldRuns(): Promise<void> {
   const runs = await allRuns()
-  const isCourse = ({ id, workshop }: StoredRun) =>
-    workshop &&
-    workshop.scenario === undefined &&
-    runs.find((run) => run.workshop?.id === workshop.id)?.id === id
-  const unnamed = runs.filter((run) => run.name === undefined && !isCourse(run))
+  const identities = runs.map(({ workshop }) => workshop && workshopIdentity(workshop))
+  const isLatest = (index: number) =>
+    identities[index] && identities.indexOf(identities[index]) === index
+  const unnamed = runs.filter((run, index) => run.name === undefined && !isLatest(index))
   for (const run of unnamed.slice(UNNAMED_RUNS_MAX)) await deleteRunIfUnlocked(run)
 }
 
