@@ -1,0 +1,102 @@
+// @vitest-environment jsdom
+import 'fake-indexeddb/auto'
+import { afterEach, expect, it, vi } from 'vitest'
+import * as backupContent from '../../ui/app/class/record/backup-content'
+import { ClassRecord } from '../../ui/app/class/record/class-record'
+import { runRecordSwarm } from './record-swarm'
+import { runStudentSwarm } from './student-swarm'
+
+const firstSeed = Number(process.env.KUBARIUM_SEED ?? 1)
+const seeds = Array.from(
+  { length: Number(process.env.KUBARIUM_CASES ?? 15) },
+  (_, n) => firstSeed + n,
+)
+
+/** Node's own `Blob` reads its text at times that no seed decides. */
+class TextBlob {
+  readonly size: number
+  readonly text: () => Promise<string>
+  constructor(parts: string[]) {
+    this.size = parts.join('').length
+    this.text = async () => parts.join('')
+  }
+}
+
+async function play(swarm: typeof runRecordSwarm, seed: number): Promise<void> {
+  const log: string[] = []
+  vi.useFakeTimers({
+    now: 1e12,
+    toFake: ['Date', 'setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'],
+  })
+  vi.stubGlobal('Blob', TextBlob)
+  try {
+    await swarm(seed, log)
+  } catch (cause) {
+    throw new Error(`${cause}\nKUBARIUM_SEED=${seed}: ${log.join(', ')}`, { cause })
+  } finally {
+    vi.useRealTimers()
+    vi.restoreAllMocks()
+    vi.unstubAllGlobals()
+  }
+}
+
+it.each(seeds)("SW1–SW4 hold for a teacher's record with seed %i", (seed) =>
+  play(runRecordSwarm, seed),
+)
+
+it.each(seeds)("SW1–SW4 SW6 hold for a student's work with seed %i", (seed) =>
+  play(runStudentSwarm, seed),
+)
+
+const mocked = new Set<string>()
+afterEach(() => {
+  for (const path of mocked) vi.doUnmock(path)
+})
+
+/** Replaces exports in the modules that a student's tab loads from now on. */
+function replace(path: string, exports: object): void {
+  mocked.add(path)
+  vi.doMock(path, async (original) => ({ ...(await original<object>()), ...exports }))
+}
+
+const overwriteFile = () =>
+  vi.spyOn(backupContent, 'nextContent').mockImplementation((record) => record.toFile())
+const trustMemory = () =>
+  vi.spyOn(ClassRecord.prototype, 'has').mockImplementation(async function (
+    this: ClassRecord,
+    student,
+    id,
+  ) {
+    return this.find('result', id, student) !== undefined
+  })
+
+it.each([
+  ['a restore that trusts memory', runRecordSwarm, trustMemory],
+  ["a backup that doesn't read its file", runRecordSwarm, overwriteFile],
+  [
+    "progress that overwrites another tab's",
+    runStudentSwarm,
+    () =>
+      replace('../../ui/lessons/merge-progress', {
+        mergeProgress: (_: object, own: object) => own,
+      }),
+  ],
+  [
+    'pruning that ignores workshops',
+    runStudentSwarm,
+    () => replace('../../ui/session/runs/workshop-progress', { workshopIdentity: () => '' }),
+  ],
+  [
+    "open work that isn't stored again",
+    runStudentSwarm,
+    () => replace('../../ui/session/runs/open-work', { openWorkOf: () => new Set() }),
+  ],
+])('catches %s', async (_name, swarm, plant) => {
+  const search = async () => {
+    for (let seed = 1; seed <= 100; seed++) {
+      plant()
+      await play(swarm, seed)
+    }
+  }
+  await expect(search()).rejects.toThrow(/AssertionError: SW\d/)
+})
