@@ -1,8 +1,9 @@
 import { EventEmitter, once } from 'node:events'
 import path from 'node:path'
-import { expect, test } from '@playwright/test'
+import { expect, type Page, test } from '@playwright/test'
 import type { Moment } from '../src/lab/runs/moment'
 import { startStaticHost } from '../src/testing/bench-page/static-host'
+import { dropFiles } from './homework'
 import { Playground } from './page'
 
 const dist = path.resolve(import.meta.dirname, '../dist')
@@ -33,6 +34,39 @@ async function serveWithoutEngine() {
     onRequest: ({ file }) => (file.includes('engine.worker-') ? released : undefined),
   })
   return { ...host, releaseEngine: () => engine.emit('release') }
+}
+
+async function expectEarlyInputArrives(page: Page, origin: string): Promise<void> {
+  const manifest = (name: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`
+  const paste = async (text: string) => {
+    await page.evaluate((copied) => navigator.clipboard.writeText(copied), text)
+    await page.keyboard.press('ControlOrMeta+v')
+  }
+  const panels = new EventEmitter()
+  const released = once(panels, 'release')
+  await page.route('**/{parts,terminal-panel}-*.js', (route) =>
+    released.then(() => route.continue()),
+  )
+  const playground = new Playground(page)
+  await playground.goto(`${origin}/`)
+  await expect(playground.machine('worker-1')).toBeVisible()
+  await paste(manifest('one'))
+  await dropFiles(page, { 'two.yaml': manifest('two') })
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await paste(manifest('three'))
+  await page.keyboard.type('`a=6\n')
+  await paste('$ echo $((a*7))x')
+  await page.keyboard.press('Backspace')
+  await page.keyboard.type('nd\n')
+  await expect(page.getByTestId('narrator')).toHaveCount(0)
+
+  panels.emit('release')
+  const screen = page.getByTestId('terminal-screen')
+  await expect(page.getByTestId('tab')).toContainText(['one.yaml', 'two.yaml', 'three.yaml'])
+  await expect(screen).toContainText('42nd')
+  await expect(screen.getByRole('textbox')).toBeFocused()
+  await page.getByTestId('tab').filter({ hasText: 'two.yaml' }).click()
+  await expect(page.getByTestId('messages')).toContainText('configmap/two created')
 }
 
 test("a first visit's power button acts before the engine has loaded, and the engine agrees", async ({
@@ -113,6 +147,12 @@ test('a new cluster is drawn before its engine has loaded, and early clicks take
       expect(pods).toHaveLength(3)
       expect(JSON.parse(JSON.stringify(reached!.objects))).toEqual(expect.arrayContaining(pods))
       await first.close()
+    })
+
+    await test.step('SW7: input on the first picture arrives in order', async () => {
+      const early = await browser.newPage({ permissions: ['clipboard-write'] })
+      await expectEarlyInputArrives(early, origin)
+      await early.close()
     })
 
     await test.step("the player's engine reaches its drawn cluster too", async () => {

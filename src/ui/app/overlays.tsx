@@ -8,7 +8,6 @@ import { watchCharts } from '../editor/chart/charts'
 import { exampleActions } from '../editor/editor-actions'
 import { DropZone } from '../editor/files/drop-zone'
 import { useOpenLinks } from '../editor/files/use-open-links'
-import { bindPaste } from '../editor/paste'
 import { ActivityAnnouncer } from '../narrator/activity-announcer'
 import { paletteStore } from '../palette/palette-state'
 import { isRunLink } from '../runs/link'
@@ -16,14 +15,13 @@ import { supported, supports } from '../session/capabilities'
 import { downloadPromptsStore } from '../session/downloads/prompts'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage, useSession } from '../session/owners/contexts'
-import type { NamedFile } from '../session/owners/features'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { dialogStore, uiStore } from '../session/view/ui-state'
-import { openDroppedDump } from '../transfer/copy/dropped-dump'
 import { TransferDialogs } from '../transfer/transfer-dialogs'
 import { allActions } from './actions'
+import { captureInput } from './input/capture-input'
+import { startInputDelivery } from './input/deliver-input'
 import { RunOverlays } from './run-overlays'
-import { openClassFiles } from './share/lesson-inputs'
 import { bindShortcuts } from './shortcuts'
 
 const DialogLayer = lazyComponent(() => import('./dialog-layer'))
@@ -47,7 +45,9 @@ export default function Overlays() {
   useEffect(() => (isExam ? undefined : bindShortcuts(session)), [session, isExam])
   useEffect(() => void typingGuardOf(page), [])
   useEffect(() => (isExam ? undefined : bindApplyShortcut(page)), [isExam])
-  useEffect(() => (isExam ? undefined : bindPaste(page)), [isExam])
+  const unbindEarlyKeys = captureInput(page)
+  useEffect(unbindEarlyKeys, [unbindEarlyKeys])
+  useEffect(() => void startInputDelivery(page), [])
   useEffect(() => (supports(session, 'terminal') ? watchCharts(session) : undefined), [session])
   useOpenLinks()
   const actions = useCallback(() => allActions(session), [session])
@@ -55,17 +55,11 @@ export default function Overlays() {
     async () => supported(session, await exampleActions(session)),
     [session],
   )
-  const openOtherFiles = useCallback(
-    async (files: readonly NamedFile[], openInEditor: () => void) =>
-      (supports(session, 'lessons') && (await openClassFiles(page, files))) ||
-      (supports(session, 'runs') && openDroppedDump(page, files, openInEditor)),
-    [session],
-  )
   return (
     <>
       {supports(session, 'runs') && <RunOverlays />}
       {!isExam && <ActivityAnnouncer />}
-      <DropZone openOthers={openOtherFiles} />
+      <DropZone />
       <Suspense>{needsDialogs && <DialogLayer />}</Suspense>
       {palette && (
         <Suspense>

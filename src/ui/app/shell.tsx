@@ -9,10 +9,12 @@ import { PersistenceWarning } from '../runs/persistence-warning'
 import { RestoreProblems } from '../runs/restore-report'
 import { TaskBar } from '../runs/task-bar'
 import { useCapability } from '../session/capabilities'
+import { usePage } from '../session/owners/contexts'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { Announcer } from '../session/view/announcer'
 import { presenterStore } from '../session/view/presenter-mode'
 import { ClassLayer } from './class-slots'
+import { captureInput } from './input/capture-input'
 import { TopBar } from './top-bar'
 import { EditorTabs, Lazy, Workspace } from './workspace'
 
@@ -25,6 +27,8 @@ const Overlays = lazyComponent(() => import('./overlays'))
 
 export function AppShell() {
   const isExam = lessonTabStore.use((state) => state.examView === 'screen')
+  // An effect could run after the first picture.
+  captureInput(usePage())
   useRenderWhenPanelsLoad()
   return (
     <div

@@ -1,7 +1,7 @@
 import { isInOverlay } from '../base/input/shortcut-handler'
 import { bindKeys } from '../commands/keys'
 import type { Page } from '../session/owners/page'
-import { requestEditorAction } from './editor-commands'
+import { queueInput } from '../session/work/input-queue'
 
 /** Binds Ctrl/Cmd+Enter to Apply, also while the editor is closed. Returns the function that unbinds it. */
 export function bindApplyShortcut(page: Page): () => void {
@@ -9,7 +9,7 @@ export function bindApplyShortcut(page: Page): () => void {
     if (isInOverlay(event.target) || isOtherTextArea(event.target)) return
     event.preventDefault()
     event.stopPropagation()
-    requestEditorAction(page, 'apply')
+    queueInput(page, 'apply')
   }
   // Listen in the capture phase, or a focused button would treat Enter as a click.
   return bindKeys(page, { '$mod+Enter': onKey }, { capture: true })

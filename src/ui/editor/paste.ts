@@ -1,5 +1,3 @@
-// The ways to paste a manifest outside the editor's text.
-import { isInOverlay, isTextInput } from '../base/input/shortcut-handler'
 import type { Page } from '../session/owners/page'
 import { notify } from '../session/view/ui-state'
 import { openNewTab } from './editor-commands'
@@ -14,15 +12,4 @@ export async function pasteManifest(page: Page): Promise<void> {
   if (!pasteRefusal(text)) return openPasted(page, text)
   notify(page, 'Paste your manifest into the new tab.')
   openNewTab(page)
-}
-
-/** Opens manifests that are pasted outside text fields. Returns the function that unbinds it. */
-export function bindPaste(page: Page): () => void {
-  const onPaste = async ({ target, clipboardData }: ClipboardEvent) => {
-    const text = clipboardData?.getData('text/plain')
-    if (!text || isTextInput(target) || isInOverlay(target)) return
-    await (await import('./files/open-pasted')).openPasted(page, text)
-  }
-  document.addEventListener('paste', onPaste)
-  return () => document.removeEventListener('paste', onPaste)
 }

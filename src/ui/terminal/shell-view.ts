@@ -56,6 +56,8 @@ export class ShellView implements ShellKeyboard {
   #pendingInput: string[] = []
   /** The latest line of this shell in the history. Undefined before the first. */
   #previousLine: string | undefined
+  /** Resolves when the latest line is sent. Undefined if no line waits for the editor's tabs. */
+  #sending: Promise<void> | undefined
   #takeFirstLine: (() => string | undefined) | undefined
 
   constructor(
@@ -101,7 +103,7 @@ export class ShellView implements ShellKeyboard {
         },
         submit: (line) => this.#submit(line),
         interrupt: () => this.#connection.sendInput(interrupt),
-        end: () => this.#connection.sendInput('\x04'),
+        end: () => this.#sendInOrder('\x04'),
         complete: (line, index) => this.#connection.complete(line.slice(0, index)),
       },
     )
@@ -143,9 +145,9 @@ export class ShellView implements ShellKeyboard {
     this.#takeFirstLine = take
   }
 
-  /** Handles each character as a key that the user has pressed. */
-  typeKeys(text: string): void {
-    for (const key of text.replaceAll('\n', '\r')) this.#handleInput(key)
+  /** Handles keys and pastes as if the user had just entered them. */
+  typeKeys(inputs: readonly string[]): void {
+    for (const input of inputs) if (input) this.#handleInput(input.replace(/\r?\n/g, '\r'))
   }
 
   get isIdle(): boolean {
@@ -260,10 +262,18 @@ export class ShellView implements ShellKeyboard {
   #submit(line: string): void {
     this.#prompt.noteLineSent()
     this.#addToHistory(line)
-    const run = () => this.#connection.sendInput(`${line}\r`)
-    const sent = line.trim() === '' ? undefined : this.#files?.pushTabs()
-    if (sent) sent.then(run, run)
-    else run()
+    this.#sendInOrder(`${line}\r`, line.trim() === '' ? undefined : this.#files?.pushTabs())
+  }
+
+  /** Sends input after the earlier lines, and after the editor's tabs are `saved`. */
+  #sendInOrder(input: string, saved?: Promise<unknown>): void {
+    if (saved || this.#sending) {
+      const sending = Promise.allSettled([this.#sending, saved]).then(() => {
+        if (this.#sending === sending) this.#sending = undefined
+        this.#connection.sendInput(input)
+      })
+      this.#sending = sending
+    } else this.#connection.sendInput(input)
   }
 
   /** As in bash, the Up key recalls a line with `!!` and `!$` expanded. */

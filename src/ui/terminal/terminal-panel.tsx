@@ -146,7 +146,8 @@ function Screen({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent
     view.current = opened
     opened.scriptStart.onChange = setHiddenCount
     opened.typeAtPrompt(() => shellStore(session).getState().takeLine(tab.id))
-    opened.typeKeys(typedAheadOf(session).get(tab.id) ?? '')
+    const ahead = typedAheadOf(session).get(tab.id)
+    if (ahead) opened.typeKeys([...ahead.inputs, ...ahead.text])
     typedAheadOf(session).delete(tab.id)
     shellKeyboardsStore(session).setState({ [tab.id]: opened })
     return () => {

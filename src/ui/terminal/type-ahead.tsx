@@ -1,14 +1,22 @@
-import type { KeyboardEvent } from 'react'
+import type { KeyboardEvent, SyntheticEvent } from 'react'
 import { shellKeyboardsStore } from '../commands/shell/shell-keyboard'
 import { shellStore } from '../commands/shell/shell-state'
 import { useSession } from '../session/owners/contexts'
 import { perSession } from '../session/owners/stores'
 
+interface TypedAhead {
+  /** Single keys and whole pastes, which the line editor treats differently. */
+  readonly inputs: string[]
+  /** The field's text, which follows the `inputs`. */
+  text: string
+}
+
 /** What the user has typed for each shell that isn't mounted yet, by the id of its tab. */
-export const typedAheadOf = perSession(() => new Map<number, string>())
+export const typedAheadOf = perSession(() => new Map<number, TypedAhead>())
 
 /** Readline's control characters for the keys that put no text into a field. */
 const CONTROL_KEYS: { readonly [key: string]: string } = {
+  Backspace: '\x7f',
   Tab: '\t',
   ArrowUp: '\x10',
   ArrowDown: '\x0e',
@@ -20,12 +28,16 @@ export function TypeAhead() {
   const { current, takesFocus } = shellStore.use()
   const isMounted = shellKeyboardsStore.use((keyboards) => keyboards[current] !== undefined)
   if (isMounted || !takesFocus) return null
+  const ahead = typed.get(current) ?? { inputs: [], text: '' }
+  typed.set(current, ahead)
+  const append = (event: SyntheticEvent<HTMLTextAreaElement>, input: string) => {
+    event.preventDefault()
+    ahead.inputs.push(...ahead.text, input)
+    ahead.text = event.currentTarget.value = ''
+  }
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>) => {
     const control = event.ctrlKey && event.key === 'c' ? '\x03' : CONTROL_KEYS[event.key]
-    if (!control || event.shiftKey) return
-    event.preventDefault()
-    event.currentTarget.value += control
-    typed.set(current, event.currentTarget.value)
+    if (control && !event.shiftKey) append(event, control)
   }
   return (
     <textarea
@@ -36,7 +48,11 @@ export function TypeAhead() {
       autoCorrect="off"
       className="sr-only"
       aria-label="Input for the shell, which is loading"
-      onChange={({ target }) => typed.set(current, target.value)}
+      onChange={({ target }) => {
+        ahead.text = target.value
+      }}
+      onBlur={(event) => append(event, '')}
+      onPaste={(event) => append(event, event.clipboardData.getData('text/plain'))}
       onKeyDown={onKeyDown}
     />
   )

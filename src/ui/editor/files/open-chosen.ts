@@ -4,6 +4,7 @@ import { supplyDroppedFile } from '../../session/downloads/prompts'
 import type { NamedFile } from '../../session/owners/features'
 import type { Session } from '../../session/owners/session'
 import { showManifest } from '../../session/view/panel-order'
+import type { Drop } from '../../session/work/input-queue'
 import { isArchive } from '../app/file-set'
 import { openApp } from '../app/open-app'
 import { withProgress } from '../app/progress'
@@ -15,12 +16,6 @@ import { filesOfEntries, toNamedFile } from './read-drop'
  * may still choose `openInEditor` for them.
  */
 export type OpenOthers = (files: readonly NamedFile[], openInEditor: () => void) => Promise<boolean>
-
-export interface Drop {
-  /** Empty if the browser has only the `files`. */
-  readonly entries: readonly FileSystemEntry[]
-  readonly files: readonly File[]
-}
 
 /** The most files among which lessons, results and dumps are looked for. That reads each of them. */
 const OTHERS_MAX = 2000

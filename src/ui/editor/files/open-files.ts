@@ -4,6 +4,7 @@ import { readHead, readTextFile } from '../../base/sharing/text-file'
 import type { NamedFile } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
 import { announce } from '../../session/view/announce'
+import { showManifest } from '../../session/view/panel-order'
 import { notify } from '../../session/view/ui-state'
 import { focusEditor } from '../editor-commands'
 import { TABS_MAX, tabsStore } from '../tabs/tabs'
@@ -59,7 +60,9 @@ async function open(page: Page, file: NamedFile): Promise<Omit<OpenResult, 'name
   if (!tabsStore(page).getState().open(baseName(file.name), decoded.text)) {
     return { reason: `${TABS_MAX} tabs are already open` }
   }
-  focusEditor(page)
+  // A file can open seconds after its drop, when the user is already typing a command.
+  if (document.activeElement?.closest('.workspace-terminal')) showManifest(page)
+  else focusEditor(page)
   return { encoding: decoded.encoding, isCompose: isComposeText(decoded.text) }
 }
 

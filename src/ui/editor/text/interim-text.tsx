@@ -3,6 +3,7 @@ import { usePage } from '../../session/owners/contexts'
 import { editorRequestsStore } from '../requests'
 import { activeTab, tabsStore } from '../tabs/tabs'
 import { createPlainEditor } from './plain-editor'
+import { repairPastes } from './repair-pastes'
 
 const INPUT_EVENTS = ['pointerdown', 'keydown']
 
@@ -25,6 +26,7 @@ export function InterimText() {
       },
       onSelect: () => edit(tab.id, { cursor: editor.cursor() }),
     })
+    const stopRepairing = repairPastes(page, container.current!, editor)
     editor.focus()
     // A menu or dialog that opened the file may return the focus to its opener in this frame.
     const frame = requestAnimationFrame(editor.focus)
@@ -36,6 +38,7 @@ export function InterimText() {
     return () => {
       cancelAnimationFrame(frame)
       for (const type of INPUT_EVENTS) removeEventListener(type, cancelFocus, true)
+      stopRepairing()
       editor.dispose()
     }
   }, [])
