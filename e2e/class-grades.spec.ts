@@ -2,6 +2,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
+import { WebSocket } from 'ws'
+import { StudentClient } from '../src/class/student-client'
 import { encodeLessonHash } from '../src/ui/lessons/homework/lesson-link'
 import { axeViolations } from './axe'
 import { ClassServer } from './class-server'
@@ -83,7 +85,7 @@ test('CL23 CL24 an exam keeps its rules and grades', async ({ page: teacher, bro
       days: [],
     })
     await writeRecordFile(teacher, JSON.stringify(saved))
-    await expect(backup).toContainText('Last saved to a file')
+    await expect(backup).toContainText('Last downloaded')
     await press(teacher, 'Keep a saved file current…')
     await expect(backup).toContainText('Changes are saved to grades.json')
     await teacher.keyboard.press('Escape')
@@ -172,4 +174,52 @@ test('CL23 CL24 an exam keeps its rules and grades', async ({ page: teacher, bro
     expect(await readRecordFile(teacher)).toBe('other')
   })
   await ada.close()
+})
+
+test("SW2 SW3 the grades of 30 students outlast the site's data", async ({ page: teacher }) => {
+  server = new ClassServer(test.info().outputPath())
+  await server.start()
+  await teacher.addInitScript(imitateFilePicker)
+  await new Playground(teacher).goto(server.link('Teacher', '127.0.0.1'), minimal)
+  const backup = teacher.getByTestId('record-backup')
+  const code = new URL(server.link('Students', '127.0.0.1')).hash.slice(1)
+  const students = Array.from({ length: 30 }, (_, index) => {
+    const openSocket = () => new WebSocket(`${server.relayUrl}/class`)
+    const membership = { code, key: String(index), name: String(index) }
+    const student = new StudentClient({ openSocket, membership, save: () => {} })
+    student.connect()
+    return student
+  })
+  const sample = path.join(import.meta.dirname, '../src/ui/app/testdata/record-2.json')
+  const result = JSON.parse(fs.readFileSync(sample, 'utf8')).results.at(-1).text
+  const handIn = (id: string) => Promise.all(students.map((one) => one.sendResult(id, result)))
+  const savedCount = async () => JSON.parse(await readRecordFile(teacher)).results.length
+  await handIn('first')
+  await press(teacher, 'See the room', 'Show record')
+  const downloading = teacher.waitForEvent('download')
+  await press(teacher, 'Save record')
+  await writeRecordFile(teacher, fs.readFileSync(await (await downloading).path(), 'utf8'))
+  await press(teacher, 'Keep a saved file current…')
+  await expect(backup).toContainText('Changes are saved to grades.json')
+  await waitForSave(teacher)
+
+  const devtools = await teacher.context().newCDPSession(teacher)
+  const { origin } = new URL(teacher.url())
+  await devtools.send('Storage.clearDataForOrigin', {
+    origin,
+    storageTypes: 'indexeddb,local_storage',
+  })
+  await handIn('second')
+  await expect(backup).toContainText(/erased the work behind 30 results.*isn't overwritten/)
+  expect(await savedCount()).toBe(30)
+  await press(teacher, 'Restore from file')
+  await expect(backup).toContainText('Changes are saved to grades.json')
+  await expect(backup).not.toContainText('has erased')
+  expect(await savedCount()).toBe(60)
+  await handIn('third')
+  await expect(backup).not.toContainText('has changed since')
+  expect(await savedCount()).toBe(90)
+  await teacher.keyboard.press('Escape')
+  await expect(teacher.getByTestId('narrator')).toContainText("erased this site's data")
+  for (const student of students) student.close()
 })
