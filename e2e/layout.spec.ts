@@ -108,7 +108,9 @@ test("in presenter mode, each panel opens beside the stage and leaves the machin
         await panel.boundingBox(),
         await page.getByTestId('graph').boundingBox(),
       ]
-      expect(box!.x + box!.width).toBeLessThanOrEqual(stage!.x + 1)
+      // The terminal's 56 columns don't fit beside the stage of a narrow window.
+      if (testId === 'terminal' && size.width < 1280) expect(box!.width).toBe(size.width)
+      else expect(box!.x + box!.width).toBeLessThanOrEqual(stage!.x + 1)
     }
     expect(await axeViolations(page, `footer, [data-testid="${testId}"]`)).toEqual([])
   }

@@ -62,6 +62,7 @@ test('a manifest typed outside of the editor changes nothing, and a click focuse
   })
 
   await test.step('in a lesson, with the focus on the page', async () => {
+    await page.setViewportSize({ width: 1366, height: 720 })
     await page.evaluate(() => location.assign('#lesson=first-manifest'))
     await expect(page.locator('[data-two-columns]')).toBeVisible()
     await lesson.getByText('This manifest created the pod').click()

@@ -36,6 +36,7 @@ export interface RenderOptions {
   readonly settings?: { readonly [name: string]: unknown }
   /** The URL's fragment, with its `#`. */
   readonly hash?: string
+  readonly windowWidth?: number
 }
 
 /**
@@ -47,10 +48,11 @@ export async function renderPage({
   run,
   settings,
   hash = '',
+  windowWidth = 1280,
 }: RenderOptions = {}): Promise<TestPage> {
   await closePage()
   await clearBrowserStorage()
-  Object.assign(window, { innerWidth: 1280, innerHeight: 720 })
+  Object.assign(window, { innerWidth: windowWidth, innerHeight: 720 })
   history.replaceState(null, '', `/${hash}`)
   for (const [name, value] of Object.entries({ tour: { seen: true }, auto: false, ...settings })) {
     localStorage.setItem(`kubarium.${name}`, JSON.stringify(value))

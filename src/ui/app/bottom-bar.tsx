@@ -55,7 +55,10 @@ export default function BottomBar() {
   const isPresent = useRun((run) => run.present === session)
   const isChartOpen = chartStore.use((state) => state.isOpen)
   return (
-    <footer className="shrink-0 border-t border-line bg-surface" data-testid="bottom-bar">
+    <footer
+      className={`flex flex-col border-t border-line bg-surface ${feedOpen ? 'min-h-0 zoomed:shrink-0' : 'shrink-0'}`}
+      data-testid="bottom-bar"
+    >
       <Suspense fallback={<div className="h-40" />}>
         {feedOpen ? <FeedDrawer /> : isChartOpen && <ChartDrawer />}
       </Suspense>

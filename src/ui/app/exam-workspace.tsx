@@ -24,7 +24,7 @@ export default function ExamWorkspace() {
       </div>
     </Lazy>
   )
-  const terminal = <TerminalPanel isShown isBesideStage canHide={false} />
+  const terminal = <TerminalPanel isShown canHide={false} />
   return (
     <div className="contents" data-review-loaded={isReviewLoaded}>
       <ExamScreen terminal={terminal} editor={editor} />

@@ -11,7 +11,6 @@ import { derive } from '../session/sources/derive'
 import { useValue } from '../session/sources/hooks'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { workshopProgressOf } from '../session/teaching/open-workshop'
-import { storyStore } from '../session/teaching/story-state'
 import { isBrowserOpenOf } from '../session/view/browser-state'
 import {
   isDrawer,
@@ -24,7 +23,7 @@ import {
 import { presenterStore } from '../session/view/presenter-mode'
 import { select, uiStore } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
-import { connectionTestStore } from '../session/work/connection-test'
+import { TOOLS } from './desk/tools'
 
 /** The open panels, the latest last. */
 export const openPanelsOf = perSession((session) => {
@@ -34,17 +33,18 @@ export const openPanelsOf = perSession((session) => {
     presenter: presenterStore(page),
     view: viewStore(page),
     lesson: lessonTabStore(page),
-    story: storyStore(page),
     ui: uiStore(page.run),
     shell: shellStore(session),
-    connection: connectionTestStore(session),
     browser: isBrowserOpenOf(session),
   }
-  return derive([...Object.values(stores), small], (): readonly Panel[] => {
+  const sources = [...Object.values(stores), ...TOOLS.map((tool) => tool.source(session)), small]
+  return derive(sources, (): readonly Panel[] => {
     const { order } = stores.order.getState()
     const isPresenting = stores.presenter.getState().on
     const lesson = stores.lesson.getState()
-    const { selection, wantsDetails } = stores.ui.getState()
+    const { inspector, ...tools } = Object.fromEntries(
+      TOOLS.map((tool) => [tool.id, tool.isOpen(session)]),
+    )
     const tabs = {
       // In presenter mode, the manifest counts only once the user has opened it there.
       manifest: stores.view.getState().editorOpen && (!isPresenting || order.includes('manifest')),
@@ -52,14 +52,13 @@ export const openPanelsOf = perSession((session) => {
       lesson: lesson.isOpen
         ? !(isPresenting && !lesson.examView) && !small.matches()
         : !!workshopProgressOf(page),
-      follow: stores.story.getState().request !== undefined,
-      connection: stores.connection.getState().isOpen,
+      ...tools,
     }
     // A selection alone never opens the side panel, because the stage would change its size.
     const hasRoom = Object.values(tabs).includes(true) && !small.matches()
-    const isOpen: { readonly [panel in Panel]: boolean } = {
+    const isOpen: { readonly [panel in Panel]?: boolean } = {
       ...tabs,
-      inspector: selection !== undefined && (wantsDetails === true || hasRoom),
+      inspector: inspector && (stores.ui.getState().wantsDetails || hasRoom),
       terminal: stores.shell.getState().isOpen,
       // A phone's lesson sheet needs the browser's place.
       browser:

@@ -18,10 +18,10 @@ import { themeChoiceStore } from '../session/view/theme-choice'
 import { viewStore } from '../session/view/view-settings'
 import { stageOptionsStore } from '../stage/surface/stage-options'
 import { tablesStore } from '../tables/tables-state'
-import { terminalHeightStore } from '../terminal/terminal-height'
 import { welcomeStore } from '../welcome/welcome-state'
 import { parseDestination } from './class/destination'
-import { leftPanel } from './panel-sizes'
+import { wantedWidth } from './desk/sizes'
+import { ownSizesStore } from './desk/use-desk'
 
 function readFixture(file: string): string {
   return fs.readFileSync(path.join(import.meta.dirname, 'testdata/stored', file), 'utf8')
@@ -104,10 +104,14 @@ it("loads a student's membership and a teacher's room", () => {
 
 it("keeps the user's own sizes, each for its kind of work", () => {
   loadLocalStorageOf('sizes')
-  expect(terminalHeightStore(pageFixture()).getState().terminalHeight).toBe(300)
-  expect(leftPanel('lesson', 1366).width).toBe(500)
-  expect(leftPanel('typing', 1920).width).toBeGreaterThan(500)
-  expect(leftPanel('review', 1366).width).toBe(683)
+  const own = ownSizesStore(pageFixture()).getState()
+  expect(own.terminalHeight).toBe(300)
+  expect(wantedWidth('lesson', 1366, own)).toBe(500)
+  expect(wantedWidth('workshop', 1366, own)).toBe(500)
+  expect(wantedWidth('typing', 1920, own)).toBeGreaterThan(500)
+  expect(wantedWidth('review', 1366, own)).toBe(683)
+  loadLocalStorageOf('dragged')
+  expect(ownSizesStore(pageFixture()).getState().draggedFor).toBe('1366 manifest')
 })
 
 it("loads the tab of a chart's file", () => {

@@ -42,6 +42,8 @@ const SAVED = {
   inspectorWidth: setting<number | undefined>(undefined, 'size.inspector'),
   /** The widths of the left panel for other work than a manifest. */
   panelWidths: setting<{ readonly [work: string]: number } | undefined>(undefined, 'size.panels'),
+  /** The window's width and the panels for which the user last dragged a width. */
+  draggedFor: setting('', 'size.dragged'),
   terminalHeight: setting<number | undefined>(undefined, 'size.terminal'),
   recentCommands: setting<readonly string[]>([], 'palette.recent'),
   /** `done` has the finished parts of the first visit's guide, and is undefined once that has ended. */

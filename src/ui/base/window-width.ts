@@ -24,12 +24,13 @@ function belowWidth(pixels: number) {
   }
 }
 
+export const SMALL_WIDTH = 720
 /** Matches a window that fits only the stage: a phone, or a page at high zoom. */
-export const small = belowWidth(720)
+export const small = belowWidth(SMALL_WIDTH)
 
-/** The width that a lesson, the editor and a readable stage need side by side. */
-export const THREE_COLUMNS_WIDTH_MIN = 1_200
-export const belowThreeColumns = belowWidth(THREE_COLUMNS_WIDTH_MIN)
+/** The width from which instructions, editor and stage stand side by side: in a step about a file, and otherwise. */
+export const THREE_COLUMNS_WIDTH_MIN = { writing: 1_366, reading: 1_800 } as const
+export const belowThreeColumns = belowWidth(THREE_COLUMNS_WIDTH_MIN.writing)
 
 /** From this width, the side panel has room for Details below the editor. */
 export const DETAILS_BELOW_WIDTH_MIN = 1_600

@@ -1,8 +1,8 @@
-import type { ReactNode } from 'react'
+import type { CSSProperties, ReactNode } from 'react'
 import './editor.css'
-import type { Panel } from '../session/view/panel-order'
+import type { Panel, Tool } from '../session/view/panel-order'
 import { EditorPanel } from './editor-panel'
-import { TabStrip, type Tool } from './tabs/tab-strip'
+import { TabStrip, type ToolTab } from './tabs/tab-strip'
 
 export interface Props {
   /** Whether the editor is open, even if behind another tab. */
@@ -11,12 +11,11 @@ export interface Props {
   readonly isCovered: boolean
   /** The content of the Lesson tab, whose goals stay in view with other tabs. False without a lesson. */
   readonly lesson: ReactNode
-  /** Whether the lesson is to the left of the other tabs, and not above them. */
-  readonly isLessonBeside: boolean
+  /** The lesson's width to the left of the other tabs. Undefined if it shares their column. */
+  readonly lessonWidth: number | undefined
   /** Whether Details stands below the lesson or the manifest, and has no tab. */
   readonly hasDetailsBelow: boolean
-  /** The content of the tabs after the manifests'. False for one that is closed. */
-  readonly tools: { readonly [tool in Tool]: ReactNode }
+  readonly tools: readonly (ToolTab & { readonly content: ReactNode })[]
   readonly front: Panel
 }
 
@@ -25,20 +24,28 @@ export interface Props {
  * so that an Apply goes on and a story keeps its position.
  */
 export default function EditorTabs(props: Props) {
-  const { hasEditor, isCovered, lesson, isLessonBeside, hasDetailsBelow, tools, front } = props
+  const { hasEditor, isCovered, lesson, lessonWidth, hasDetailsBelow, tools, front } = props
+  const isLessonBeside = lessonWidth !== undefined
   const isLessonWhole = front === 'lesson' || isLessonBeside
-  const open = (Object.keys(tools) as Tool[]).filter((tool) => tools[tool])
+  const open = tools.map(({ id }) => id)
   const isBelow = (tool: Tool) => tool === 'inspector' && hasDetailsBelow
-  const isShown = (tool: Tool) => (isBelow(tool) ? !(front in tools) : front === tool)
+  const isShown = (tool: Tool) =>
+    isBelow(tool) ? open.every((id) => id !== front) : front === tool
   const tabPanel = (panel: Panel) =>
     ({ role: 'tabpanel', id: `${panel}-content`, 'aria-labelledby': `${panel}-tab` }) as const
   return (
-    <div className="editor-panel h-full bg-surface" data-two-columns={isLessonBeside || undefined}>
-      <TabStrip hasLesson={!!lesson} tools={open.filter((tool) => !isBelow(tool))} front={front} />
+    <div
+      className="editor-panel enlarged h-full bg-surface"
+      style={{ '--lesson-width': `${lessonWidth ?? 0}px` } as CSSProperties}
+      data-two-columns={isLessonBeside || undefined}
+    >
+      <TabStrip hasLesson={!!lesson} tools={tools.filter(({ id }) => !isBelow(id))} front={front} />
       {lesson && (
         <div
           {...tabPanel('lesson')}
-          className={isLessonWhole ? 'min-h-0 flex-1' : 'max-h-[35%] shrink-0 overflow-y-auto'}
+          className={
+            isLessonWhole ? 'min-h-0 flex-1' : 'flex max-h-[38%] shrink-0 flex-col overflow-y-auto'
+          }
           data-page-keys
         >
           {lesson}
@@ -51,7 +58,7 @@ export default function EditorTabs(props: Props) {
         <div className="min-h-0 flex-1" hidden={front !== 'manifest'}>
           {hasEditor && <EditorPanel isInFront={front === 'manifest' && !isCovered} />}
         </div>
-        {open.map((tool) => (
+        {tools.map(({ id: tool, content }) => (
           <div
             key={tool}
             {...(!isBelow(tool) && tabPanel(tool))}
@@ -59,7 +66,7 @@ export default function EditorTabs(props: Props) {
             hidden={!isShown(tool)}
             data-page-keys={tool === 'follow' || undefined}
           >
-            {tools[tool]}
+            {content}
           </div>
         ))}
       </div>

@@ -27,7 +27,7 @@ export function arrangeStep(open: OpenLesson): void {
     status.step,
     phaseOf(open) === 'question',
   )
-  updateOpenLesson(page, { needsTyping })
+  updateOpenLesson(page, { needsTyping, needsEditor: file !== undefined })
   const hasFile = page.editor.putFirst(lessonFileNames(lesson), file)
   if (file !== undefined && !hasFile) void openEarlierFile(open, file)
   // A slide and the bottom sheet have layouts of their own.

@@ -4,7 +4,7 @@ import { lessonStore, phaseOf } from '../session/teaching/open-lesson'
 import { Goals } from './goals'
 import { LessonHeader } from './lesson-header'
 import { OpeningFailureView, OpeningView } from './opening-view'
-import { StepBody } from './step-body'
+import { StepBody, TaskReminder } from './step-body'
 import { StepButtons } from './step-buttons'
 
 const ExamReview = lazyComponent(() => import('./exam/exam-review'))
@@ -12,10 +12,12 @@ const ExamReview = lazyComponent(() => import('./exam/exam-review'))
 interface Props {
   /** Whether a manifest is in front, so that only the goals remain, above it. */
   readonly showsGoalsOnly: boolean
+  /** Whether the step's task stands above those goals. */
+  readonly repeatsTask?: boolean
 }
 
 /** The Lesson tab: one step, with its goals and buttons fixed at the bottom. */
-export default function LessonPanel({ showsGoalsOnly }: Props) {
+export default function LessonPanel({ showsGoalsOnly, repeatsTask }: Props) {
   const { open, opening, failure } = lessonStore.use()
   const shown = opening || failure ? undefined : open
   if (shown?.lesson.exam) return !showsGoalsOnly && <ExamReview open={shown} />
@@ -36,6 +38,7 @@ export default function LessonPanel({ showsGoalsOnly }: Props) {
         {shown && <LessonHeader open={shown} />}
         {shown && <StepBody key={shown.status.step} open={shown} />}
       </div>
+      {shown && repeatsTask && <TaskReminder open={shown} />}
       <div className={showsGoalsOnly ? 'border-b border-line' : 'lesson-footer'} hidden={!shown}>
         {hasGoals && <Goals open={shown} isAboveEditor={showsGoalsOnly} />}
         {shown && !showsGoalsOnly && <StepButtons open={shown} />}

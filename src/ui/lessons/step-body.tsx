@@ -49,6 +49,25 @@ export function StepBody({ open }: Props) {
   )
 }
 
+/** The step's question or instructions without their listings, for above the editor. */
+export function TaskReminder({ open }: Props) {
+  const { prediction, instructions } = stepOf(open)
+  const phase = phaseOf(open)
+  const task = phase === 'question' && prediction ? prediction.question : instructions
+  const prose = task.filter(({ type }) => type === 'paragraph' || type === 'list')
+  if (phase === 'done' || prose.length === 0) return null
+  return (
+    <section
+      className="lesson-body min-h-12 flex-auto py-1.5 text-[13px]"
+      aria-label="Task"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys scroll the focused text
+      tabIndex={0}
+    >
+      <LessonText text={prose} />
+    </section>
+  )
+}
+
 /** If a step's text is taller than the panel, it opens at its task. A first question needs its introduction. */
 function useTaskInView(isFirstQuestion: boolean) {
   const [opensAtTop] = useState(isFirstQuestion)

@@ -4,7 +4,7 @@ import { shellHistoryStore } from '../commands/shell/shell-history'
 import { tabsStore } from '../editor/tabs/tabs'
 
 it("opens the step's file first, offers no wait for a command, and drops outdated errors", async () => {
-  const page = await renderPage({ hash: '#lesson=first-manifest&step=2' })
+  const page = await renderPage({ hash: '#lesson=first-manifest&step=2', windowWidth: 1366 })
   await page.shows(() => expect(page.get('lesson').dataset.phase).toBe('question'))
   tabsStore(page.owner).getState().open('other.yaml', 'a: 1')
   await page.click(page.all('lesson-choice')[0]!)
@@ -42,6 +42,16 @@ spec: { containers: [{ name: cache, image: "redis:7", env: [{ name: TZ, value: U
   await page.advance('1m')
   if (page.has('more-messages')) await page.click('more-messages')
   expect(page.text('narrator')).toContain("The scheduler on master-1 isn't running")
+})
+
+it("keeps the task above a file that shares the lesson's column", async () => {
+  const page = await renderPage({ hash: '#lesson=first-manifest' })
+  const task = () => document.querySelector('[aria-label="Task"]')
+  await page.shows(() => expect(page.get('lesson').dataset.phase).toBe('doing'))
+  await page.click(page.get('tab', { name: 'web.yaml' }))
+  expect(task()?.textContent).toContain('nginx')
+  await page.click('lesson-tab')
+  expect(task()).toBeNull()
 })
 
 it('shows the command of a gesture only once the step is done', async () => {

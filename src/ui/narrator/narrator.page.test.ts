@@ -117,7 +117,7 @@ it('reports an Apply that changes nothing, and a result after one that failed', 
 })
 
 it("neither shows nor announces a result while a lesson's question is open", async () => {
-  const page = await renderPage({ hash: '#lesson=first-manifest&step=2' })
+  const page = await renderPage({ hash: '#lesson=first-manifest&step=2', windowWidth: 1366 })
   await page.shows(() => expect(page.get('lesson').dataset.phase).toBe('question'))
   const timesHeard = listen(page)
   await page.command({ type: 'typeLine', session: 'test', line: 'kubectl run a --image=nginx' })

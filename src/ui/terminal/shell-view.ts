@@ -30,6 +30,9 @@ const greeting =
  */
 export class ShellView implements ShellKeyboard {
   readonly scriptStart: ScriptStart
+  /** Called when a program enters or leaves the alternate screen. */
+  onFullScreen: ((isFullScreen: boolean) => void) | undefined
+  onDrawn?: () => void
   readonly #terminal: Terminal
   readonly #output: OutputQueue
   readonly #connection: ShellConnection
@@ -115,9 +118,7 @@ export class ShellView implements ShellKeyboard {
       this.#handleInput(input)
     })
     terminal.onResize(({ cols, rows }) => this.#connection.resize(cols, rows))
-    terminal.buffer.onBufferChange(({ type }) =>
-      container.toggleAttribute('data-full-screen', type === 'alternate'),
-    )
+    terminal.buffer.onBufferChange(({ type }) => this.onFullScreen?.(type === 'alternate'))
     terminal.registerLinkProvider(outputLinks(terminal, session))
     let wasHidden = container.clientWidth === 0
     const resizeObserver = new ResizeObserver(() => {
@@ -154,6 +155,13 @@ export class ShellView implements ShellKeyboard {
     return this.#prompt.isIdle
   }
 
+  get isAtEmptyPrompt(): boolean {
+    if (!this.isIdle || this.isRemote || this.#editor.text || !this.#output.isDrained) return false
+    const screen = this.#terminal.buffer.active
+    const line = screen.getLine(screen.baseY + screen.cursorY)
+    return /[$#] $/.test(line?.translateToString(false, 0, screen.cursorX) ?? '')
+  }
+
   get hasEnded(): boolean {
     return this.#prompt.hasEnded
   }
@@ -162,8 +170,8 @@ export class ShellView implements ShellKeyboard {
     return this.#isRaw || !this.#files
   }
 
-  offerLine(line: string, placeholder: string): void {
-    const end = line.indexOf(placeholder) + placeholder.length
+  offerLine(line: string, placeholder = ''): void {
+    const end = placeholder ? line.indexOf(placeholder) + placeholder.length : line.length
     this.#placeholder = this.#isRaw && end < line.length ? '' : placeholder
     // A pod's shell may have no line editor.
     const moves = this.#isRaw ? [] : Array.from(line.slice(end), () => leftKey)
@@ -204,7 +212,6 @@ export class ShellView implements ShellKeyboard {
     this.#files?.close()
     this.#connection.close()
     this.#terminal.dispose()
-    this.#container.removeAttribute('data-full-screen')
     this.#container.replaceChildren()
   }
 
@@ -257,6 +264,7 @@ export class ShellView implements ShellKeyboard {
     if (!this.#sendsRawKeys && !this.#editor.isDrawn) this.#editor.show()
     while (this.#pendingInput.length > 0 && this.#canType)
       this.#dispatchInput(this.#pendingInput.shift() as string)
+    this.onDrawn?.()
   }
 
   #submit(line: string): void {

@@ -13,6 +13,7 @@ import { userInputStore } from '../session/engine/auto-state'
 import { kubectlBridgeStore } from '../session/engine/kubectl-bridge'
 import { usePage, useSession } from '../session/owners/contexts'
 import { spoilersStore } from '../session/teaching/spoilers'
+import { fullScreenStore } from '../session/view/panel-order'
 import { notify } from '../session/view/ui-state'
 import { ShellView } from './shell-view'
 import { typedAheadOf } from './type-ahead'
@@ -26,13 +27,11 @@ function useTabName({ target }: ShellTab): string {
 
 interface Props {
   readonly isShown: boolean
-  /** Whether the terminal is a column beside the stage, as in presenter mode, and not a row below it. */
-  readonly isBesideStage: boolean
   readonly canHide?: boolean
 }
 
 /** The terminal panel, with a tab for each shell on the user's simulated computer or in a container. */
-export default function TerminalPanel({ isShown, isBesideStage, canHide = true }: Props) {
+export default function TerminalPanel({ isShown, canHide = true }: Props) {
   const { tabs, current, opener, add, hide } = shellStore.use()
   const hideAndRestoreFocus = () => {
     hide()
@@ -40,8 +39,7 @@ export default function TerminalPanel({ isShown, isBesideStage, canHide = true }
   }
   return (
     <section
-      className="terminal-panel enlarged relative flex flex-col bg-surface"
-      style={{ height: isBesideStage ? '100%' : 'var(--terminal-height)' }}
+      className="terminal-panel enlarged relative flex h-full flex-col bg-surface"
       aria-label="Terminal"
       data-testid="terminal"
     >
@@ -53,7 +51,7 @@ export default function TerminalPanel({ isShown, isBesideStage, canHide = true }
         </div>
         <IconButton icon={Plus} label="New shell" onClick={() => add()} />
         <span className="ml-auto flex shrink-0 items-center gap-1.5" hidden={!canHide}>
-          {!isBesideStage && <KubectlBridgeButton />}
+          {canHide && <KubectlBridgeButton />}
           <CloseButton label="Hide terminal" onClick={hideAndRestoreFocus} />
         </span>
       </div>
@@ -110,7 +108,7 @@ function KubectlBridgeButton() {
     } else notify(page, `Type this into your own terminal: ${line}`)
   }
   return (
-    <Button className="h-7 max-[719px]:hidden" title={line} onClick={copy}>
+    <Button className="h-7 max-[719px]:hidden presenter:hidden" title={line} onClick={copy}>
       Use my own kubectl
     </Button>
   )
@@ -139,12 +137,14 @@ function Screen({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent
   const view = useRef<ShellView>(undefined)
   const [endMessage, setEndMessage] = useState<string>()
   const [hiddenCount, setHiddenCount] = useState(0)
+  const [isFullScreen, setIsFullScreen] = useState(false)
   const close = shellStore.use((state) => state.close)
   useEffect(() => {
     if (!box.current) return undefined
     const opened = new ShellView(session, tab.target, box.current, setEndMessage)
     view.current = opened
     opened.scriptStart.onChange = setHiddenCount
+    opened.onFullScreen = setIsFullScreen
     opened.typeAtPrompt(() => shellStore(session).getState().takeLine(tab.id))
     const ahead = typedAheadOf(session).get(tab.id)
     if (ahead) opened.typeKeys([...ahead.inputs, ...ahead.text])
@@ -153,11 +153,17 @@ function Screen({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent
     return () => {
       shellKeyboardsStore(session).setState({ [tab.id]: undefined })
       opened.close()
+      setIsFullScreen(false)
     }
   }, [session, tab.id, tab.target])
   useEffect(() => {
     if (isCurrent && shellStore(session).getState().takesFocus) view.current?.focus()
   }, [session, isCurrent])
+  useEffect(() => {
+    if (!isCurrent || !isFullScreen) return undefined
+    fullScreenStore(session.page).setState({ isShown: true })
+    return () => fullScreenStore(session.page).setState({ isShown: false })
+  }, [session, isCurrent, isFullScreen])
   const name = useTabName(tab)
   return (
     <div

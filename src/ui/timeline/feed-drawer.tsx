@@ -49,7 +49,7 @@ export default function FeedDrawer() {
   )
   const [follows, setFollows] = useState(true)
   return (
-    <div className="border-b border-line" data-testid="feed">
+    <div className="flex min-h-0 flex-col border-b border-line" data-testid="feed">
       <FeedBar
         count={matchingLines.length}
         follows={follows}
@@ -76,7 +76,7 @@ function FeedBar({ count, follows, onFollow, onCopy }: FeedBarProps) {
   const gap = useGap(EVENTS)
   const kinds = markKinds.filter((mark) => hasInputs || mark !== 'you')
   return (
-    <div className="flex min-h-9 flex-wrap items-center gap-2 px-3 py-1 text-[13px]">
+    <div className="flex min-h-9 shrink-0 flex-wrap items-center gap-2 px-3 py-1 text-[13px]">
       <input
         type="search"
         className="h-7 w-56 rounded-lg border border-line bg-raised px-2.5"

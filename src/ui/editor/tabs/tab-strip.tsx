@@ -2,13 +2,12 @@ import { Plus, X } from 'lucide-react'
 import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react'
 import { useShallow } from 'zustand/shallow'
 import { lazyComponent } from '../../base/loading/lazy-component'
-import { closeConnectionTest } from '../../commands/connection-test'
 import { usePage, useSession } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
+import type { Session } from '../../session/owners/session'
 import { useHasWorkshop, workshopProgressOf } from '../../session/teaching/open-workshop'
-import { storyStore } from '../../session/teaching/story-state'
-import { type Panel, raisePanel, showManifest } from '../../session/view/panel-order'
-import { notify, select } from '../../session/view/ui-state'
+import { type Panel, raisePanel, showManifest, type Tool } from '../../session/view/panel-order'
+import { notify } from '../../session/view/ui-state'
 import { saveChartTabs } from '../chart/charts'
 import { openNewTab, requestEditorAction } from '../editor-commands'
 import { TabMenu } from './tab-menu'
@@ -21,19 +20,15 @@ const RenameDialog = lazyComponent(() => import('./rename-dialog'))
 /** The DOM id of the tab panel that shows the active tab's text. */
 export const TAB_PANEL_ID = 'manifest-text'
 
-const LABELS = {
-  lesson: 'Lesson',
-  inspector: 'Details',
-  follow: 'Explain',
-  connection: 'Connection',
-} as const
-
-/** A tab that follows the manifests' while it is open. */
-export type Tool = Exclude<keyof typeof LABELS, 'lesson'>
+export interface ToolTab {
+  readonly id: Tool
+  readonly label: string
+  close?(session: Session): void
+}
 
 interface Props {
   readonly hasLesson: boolean
-  readonly tools: readonly Tool[]
+  readonly tools: readonly ToolTab[]
   readonly front: Panel
 }
 
@@ -46,6 +41,7 @@ export function TabStrip({ hasLesson, tools, front }: Props) {
   const ids = tabsStore.use(useShallow((state) => state.tabs.map(({ id }) => id)))
   const active = tabsStore.use((state) => state.active)
   const session = useSession()
+  const lessonLabel = useHasWorkshop() ? 'Workshop' : 'Lesson'
   const list = useRef<HTMLDivElement>(null)
   const files = useRef<HTMLDivElement>(null)
   const [renaming, setRenaming] = useState<string>()
@@ -82,17 +78,15 @@ export function TabStrip({ hasLesson, tools, front }: Props) {
     else setRenaming(id)
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    const all = [...(hasLesson ? ['lesson'] : []), ...ids, ...tools]
+    const all = [...(hasLesson ? ['lesson'] : []), ...ids, ...tools.map(({ id }) => id)]
     const index = all.indexOf(current)
     const to = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: -1 }[event.key]
     if (to !== undefined) {
       showTab(page, all.at(to % all.length)!)
       focusActive()
     } else if (event.key === 'Delete') {
-      if (front === 'follow') storyStore(page).getState().close()
-      else if (front === 'inspector') select(page, undefined)
-      else if (front === 'connection') closeConnectionTest(session)
-      else if (showsManifest) void requestClose(active)
+      if (showsManifest) void requestClose(active)
+      else tools.find(({ id }) => id === front)?.close?.(session)
       focusActive()
     } else if (event.key === 'F2' && showsManifest) requestRename(active)
     else if (event.key === 'Enter' && showsManifest) requestEditorAction(page, 'focus')
@@ -110,7 +104,7 @@ export function TabStrip({ hasLesson, tools, front }: Props) {
         onKeyDown={onKeyDown}
         data-testid="tabs"
       >
-        {hasLesson && <PanelTab panel="lesson" selected={front === 'lesson'} />}
+        {hasLesson && <PanelTab panel="lesson" label={lessonLabel} selected={front === 'lesson'} />}
         <div ref={files} role="none" className="file-tabs">
           {ids.map((id) => (
             <TabButton
@@ -123,8 +117,8 @@ export function TabStrip({ hasLesson, tools, front }: Props) {
             />
           ))}
         </div>
-        {tools.map((tool) => (
-          <PanelTab key={tool} panel={tool} selected={front === tool} />
+        {tools.map(({ id, label }) => (
+          <PanelTab key={id} panel={id} label={label} selected={front === id} />
         ))}
       </div>
       <div className="flex flex-1 items-center justify-between px-1" hidden={!showsManifest}>
@@ -171,7 +165,7 @@ const tabOf = (page: Page, id: string) =>
     .tabs.find((tab) => tab.id === id)
 
 function showTab(page: Page, id: string): void {
-  if (id in LABELS) raisePanel(page, id as Panel)
+  if (!tabOf(page, id)) raisePanel(page, id as Panel)
   else {
     tabsStore(page).getState().show(id)
     showManifest(page)
@@ -186,13 +180,14 @@ const tabClass = (selected: boolean) =>
 /** The tab of the lesson or a tool. It stays in view when the manifests' tabs scroll. */
 function PanelTab({
   panel,
+  label,
   selected,
 }: {
-  readonly panel: keyof typeof LABELS
+  readonly panel: Panel
+  readonly label: string
   readonly selected: boolean
 }) {
   const page = usePage()
-  const isWorkshop = useHasWorkshop() && panel === 'lesson'
   return (
     <button
       type="button"
@@ -205,7 +200,7 @@ function PanelTab({
       onClick={() => raisePanel(page, panel)}
       data-testid={`${panel}-tab`}
     >
-      {isWorkshop ? 'Workshop' : LABELS[panel]}
+      {label}
     </button>
   )
 }

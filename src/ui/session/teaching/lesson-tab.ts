@@ -7,6 +7,8 @@ interface LessonTab {
   readonly isChallenge?: boolean
   /** Whether the user has to think of commands in the open step. */
   readonly needsTyping?: boolean
+  /** Whether the user has to read or write a file in the open step. */
+  readonly needsEditor?: boolean
   /** Changes when a step is done, so that the editor can drop the errors made on the way. */
   readonly stepsDone?: number
   /** An exam's `screen` replaces the page, and its `review` is in the tab. Undefined without an exam. */
@@ -24,6 +26,7 @@ export const lessonTabStore = computedStore([lessonStore], (page): LessonTab => 
     isOpen: true,
     isChallenge: open.lesson.isChallenge,
     needsTyping: open.needsTyping,
+    needsEditor: open.needsEditor,
     stepsDone: open.status.step + (phaseOf(open) === 'done' ? 1 : 0),
     examView: open.lesson.exam && (isExamRunning(open) ? 'screen' : 'review'),
   }

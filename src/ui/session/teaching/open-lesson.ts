@@ -49,6 +49,8 @@ export interface OpenLesson extends StepView {
   readonly status: StepStatus
   /** Whether the step's layout is for a user who has to think of commands. */
   readonly needsTyping?: boolean
+  /** Whether the user has to read or write a file in the open step. */
+  readonly needsEditor?: boolean
 }
 
 /** A step whose cluster is being set up in the background. */

@@ -3,17 +3,12 @@ import { pageStore } from '../owners/stores'
 import { presenterStore } from './presenter-mode'
 import { viewStore } from './view-settings'
 
-/** A drawer, or a tab of the side panel. The page calls `follow` Explain, and `inspector` Details. */
-export type Panel =
-  | 'lesson'
-  | 'manifest'
-  | 'follow'
-  | 'inspector'
-  | 'connection'
-  | 'terminal'
-  | 'browser'
+/** A tab that follows the files' while it is open. The page calls `follow` Explain, and `inspector` Details. */
+export type Tool = 'inspector' | 'follow' | 'connection'
 
-/** Whether a panel is one of the two that stand together below the stage. */
+export type Panel = 'lesson' | 'manifest' | Tool | 'terminal' | 'browser'
+
+/** Whether a panel has a place of its own, and isn't a tab. */
 export const isDrawer = (panel: Panel | undefined): boolean =>
   panel === 'terminal' || panel === 'browser'
 
@@ -33,6 +28,9 @@ export const panelOrderStore = pageStore<{ readonly order: readonly Panel[] }>(
 
 /** Whether the editor's tab is a script or a lesson, whose lines are longer than a manifest's. */
 export const scriptTabStore = pageStore(() => ({ isShown: false }))
+
+/** Whether the terminal shows a full-screen program, such as an editor. */
+export const fullScreenStore = pageStore(() => ({ isShown: false }))
 
 export function raisePanel(page: Page, panel: Panel): void {
   const { order } = panelOrderStore(page).getState()

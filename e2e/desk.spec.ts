@@ -1,0 +1,112 @@
+// Measures what only a browser knows about the desk: real sizes, cut text and covered labels.
+import { expect, type Page, test } from '@playwright/test'
+import { choose, minimal, Playground } from './page'
+
+/** Runs in the page. */
+function brokenRules(): readonly string[] {
+  const shown = (selector: string) =>
+    [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility())
+  const boxOf = (element: Element) => element.getBoundingClientRect()
+  const [graph] = shown('[data-testid="graph"]')
+  if (!graph) return ['there is no picture']
+  const broken: string[] = []
+  const { width, height } = boxOf(graph)
+  if (width < 640 || height < 305 || width * height < 240_000)
+    broken.push(`the picture has ${width}×${height} px`)
+  if (boxOf(shown('.bottom-bar')[0]!).bottom > innerHeight + 1) broken.push('the bottom bar is cut')
+
+  const columnsMin = document.documentElement.dataset.presenter === 'true' ? 56 : 80
+  for (const row of shown('.xterm-rows > :first-child')) {
+    const context = new OffscreenCanvas(1, 1).getContext('2d')!
+    const { fontSize, fontFamily } = getComputedStyle(row)
+    context.font = `${fontSize} ${fontFamily}`
+    const columns = Math.round(row.clientWidth / context.measureText('W').width)
+    if (columns < columnsMin) broken.push(`the terminal has ${columns} columns`)
+  }
+
+  const cards = shown(
+    '[data-testid="graph"] :is([data-testid="machine"], [data-testid="deployment"], [data-testid="service"])',
+  )
+  const names = cards.flatMap((card) =>
+    [...card.querySelectorAll('*')].filter(
+      (one) => one.textContent === card.getAttribute('data-name'),
+    ),
+  )
+  for (const text of [...names, ...shown('[aria-label="Shells"], .shell-tab .truncate')]) {
+    if (text.clientWidth > 1 && text.scrollWidth > text.clientWidth + 1)
+      broken.push(`${text.textContent} is cut`)
+  }
+  const overlap = (a: DOMRect, b: DOMRect) =>
+    Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 &&
+    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 2
+  const covers = [...cards, ...shown('[data-testid="pod"], [data-testid="visitors"]')]
+  for (const label of [...names, ...shown('.plane-label b')]) {
+    if (covers.some((card) => !card.contains(label) && overlap(boxOf(card), boxOf(label))))
+      broken.push(`${label.textContent} is covered`)
+  }
+  return broken
+}
+
+async function expectWholeDesk(page: Page, scene: string): Promise<void> {
+  for (const [width, height] of [
+    [1920, 950],
+    [1280, 640],
+    [1280, 720],
+    [1366, 657],
+  ] as const) {
+    await page.setViewportSize({ width, height })
+    // The desk follows the window in one frame, and the terminal follows the desk in the next.
+    await page.evaluate(() =>
+      new Promise(requestAnimationFrame).then(() => new Promise(requestAnimationFrame)),
+    )
+    await expect.poll(() => page.evaluate(brokenRules), `${scene}, ${width}×${height}`).toEqual([])
+  }
+}
+
+test('the picture and the terminal stay whole beside a workshop and a lesson', async ({ page }) => {
+  const playground = new Playground(page)
+  const press = (name: RegExp) => page.getByRole('button', { name }).first().click()
+  await playground.open('/', minimal)
+
+  await test.step('a workshop with a file, the terminal and the browser', async () => {
+    for (const name of [/^Learn/, /Open workshop/, /Your first app/, /^Next: Deploy/])
+      await press(name)
+    await page.getByTestId('workshop').getByRole('button', { name: /^Run/ }).first().click()
+    await playground.untilReady('web-', 2)
+    await playground.run('kubectl expose deployment web --port 80 --type NodePort')
+    await playground.settle()
+    const shell = await page.locator('.xterm').elementHandle()
+    const stage = await page.getByTestId('graph').boundingBox()
+    const text = page.getByTestId('workshop').getByRole('article')
+    await text.evaluate((element) => element.scrollTo(0, 20))
+    await text.getByRole('link', { name: 'web.yaml' }).click()
+    await expect(text).toBeHidden()
+    await playground.run('minikube service web')
+    await expect(page.getByTestId('browser')).toBeVisible()
+    expect(await page.getByTestId('graph').boundingBox()).toEqual(stage)
+    await expectWholeDesk(page, 'workshop')
+    await page.getByTestId('lesson-tab').click()
+    await expect(text).toHaveJSProperty('scrollTop', 20)
+    await press(/^Present/)
+    await expectWholeDesk(page, 'presented workshop')
+    expect(await shell!.isVisible()).toBe(true)
+    await page.getByTestId('leave-presenter').click()
+    await choose(page, 'page-menu-toggle', 'events')
+    await expect(page.getByTestId('feed')).toBeVisible()
+    await expectWholeDesk(page, 'transcript')
+  })
+
+  await test.step('a step about a file, and a slide', async () => {
+    await page.evaluate(() => location.assign('#lesson=first-manifest'))
+    await expect(page.locator('[data-two-columns]')).toBeVisible()
+    await page.getByTestId('terminal-toggle').click()
+    await expect(page.locator('.xterm')).toBeVisible()
+    await expectWholeDesk(page, 'writing')
+    await page.evaluate(() => location.assign('#lesson=quorum'))
+    await expect(page.getByTestId('lesson')).toHaveAttribute('data-id', 'quorum')
+    await press(/^Present/)
+    await page.getByTestId('terminal-toggle').click()
+    await expect(page.getByTestId('slide-question')).toBeVisible()
+    await expectWholeDesk(page, 'slide')
+  })
+})

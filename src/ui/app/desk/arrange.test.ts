@@ -1,0 +1,118 @@
+import { expect, it } from 'vitest'
+import { randomStream } from '../../../sim/random'
+import { overlaps, type Rect } from '../../base/rect'
+import { presenterTypeScale } from '../../session/view/presenter-mode'
+import { arrangeDesk, type DeskInput } from './arrange'
+
+const SEEDS = 1_500
+
+/** A workshop in a window of 1366×657. */
+const laptop: DeskInput = {
+  width: 1366,
+  height: 532,
+  stageBarsHeight: 36,
+  typeScale: 1,
+  text: 'workshop',
+  open: ['lesson', 'terminal'],
+  shows: { tabs: true, terminal: true, browser: false },
+  terminalUse: 'usual',
+  isBrowserEnlarged: false,
+  needsStage: true,
+  own: {},
+}
+const all = { tabs: true, terminal: true, browser: true }
+
+function randomInput(seed: number): DeskInput {
+  const random = randomStream(seed, 'desk')
+  const pick = <const T>(choices: readonly T[]): T => choices[random.below(choices.length)]!
+  const width = pick([1280, 1366, random.between(720, 1280), random.between(1280, 3000)])
+  const height = pick([300, 515, random.between(300, 1400)])
+  const [tabs, terminal, browser] = [random.chance(800), random.chance(600), random.chance(500)]
+  const stored = random.between(240, 2000)
+  const panelWidths = { lesson: stored, writing: stored, presenter: stored }
+  const input: DeskInput = {
+    ...laptop,
+    width,
+    stageBarsHeight: pick([0, 36, 68]),
+    typeScale: pick([1, 1, presenterTypeScale(width, height)]),
+    text: tabs ? pick([undefined, 'lesson', 'typing', 'writing', 'review', 'workshop']) : undefined,
+    file: tabs ? pick([undefined, 'manifest', 'script']) : undefined,
+    open: terminal ? ['terminal'] : [],
+    shows: { tabs, terminal, browser },
+    terminalUse: pick(['usual', 'usual', 'typing', 'fullScreen']),
+    isBrowserEnlarged: browser && random.chance(200),
+    own: pick([{}, { manifestWidth: stored, panelWidths }]),
+  }
+  return { ...input, height: Math.max(height, arrangeDesk(input).heightMin) }
+}
+
+function brokenRules(input: DeskInput): readonly string[] {
+  const { width, height, typeScale, shows } = input
+  const { places, heightMin } = arrangeDesk(input)
+  const { stage, terminal } = places
+  const rects = Object.values(places) as Rect[]
+  const picture = stage.height - input.stageBarsHeight
+  const isExempt = width < 1280 || input.isBrowserEnlarged || input.terminalUse === 'fullScreen'
+  const rules = {
+    'every shown panel has room':
+      rects.filter((rect) => rect.width >= 240 && rect.height >= 50).length ===
+      1 + Object.values(shows).filter(Boolean).length,
+    'nothing overlaps': rects.every((a) => rects.every((b) => a === b || !overlaps(a, b))),
+    'the desk is filled':
+      rects.reduce((sum, one) => sum + one.width * one.height, 0) === width * height,
+    'the picture keeps its size':
+      isExempt || (stage.width >= 640 && picture >= 305 && stage.width * picture >= 240_000),
+    'the terminal keeps its columns':
+      !terminal || terminal.width >= (typeScale > 1 ? 422 * typeScale : 651),
+    'the least height is stable': arrangeDesk({ ...input, height: 2000 }).heightMin === heightMin,
+  }
+  return Object.entries(rules).flatMap(([rule, holds]) => (holds ? [] : rule))
+}
+
+it('keeps its rules for any window, mode, panels and stored widths', () => {
+  for (let seed = 1; seed <= SEEDS; seed += 1) {
+    const input = randomInput(seed)
+    expect(brokenRules(input), `seed ${seed}: ${JSON.stringify(input)}`).toEqual([])
+  }
+})
+
+it.each([1280, 1366, 1536])(
+  'holds the stage still for a file and the browser at %i px',
+  (width) => {
+    for (const text of ['workshop', 'lesson', 'typing', undefined] as const) {
+      for (const terminal of [true, false]) {
+        const before = { ...laptop, width, text, shows: { ...laptop.shows, terminal } }
+        const after = arrangeDesk({ ...before, file: 'manifest', shows: { ...all, terminal } })
+        expect(after.places.stage).toEqual(arrangeDesk(before).places.stage)
+      }
+    }
+  },
+)
+
+it("puts the browser into the side column if it doesn't fit beside the terminal", () => {
+  expect(arrangeDesk({ ...laptop, shows: all }).places.browser?.x).toBeGreaterThan(1000)
+  expect(arrangeDesk({ ...laptop, shows: all, width: 1280 }).places.browser?.x).toBe(0)
+})
+
+it('gives a step about a file two columns above the terminal, from 1366 px on', () => {
+  const writing: DeskInput = { ...laptop, text: 'writing', file: 'manifest' }
+  expect(arrangeDesk(writing)).toMatchObject({
+    textWidth: 346,
+    places: { stage: { width: 640, height: 532 }, terminal: { x: 0, width: 726 } },
+  })
+  expect(arrangeDesk({ ...writing, width: 1365 }).textWidth).toBeUndefined()
+})
+
+it('lets a dragged width take from the stage only with the panels that it was dragged for', () => {
+  const alone: DeskInput = { ...laptop, open: [], shows: { ...laptop.shows, terminal: false } }
+  const own = { panelWidths: { workshop: 900 }, draggedFor: arrangeDesk(alone).column!.key }
+  expect(arrangeDesk({ ...alone, own }).column?.width).toBe(900)
+  expect(brokenRules({ ...laptop, own })).toEqual([])
+})
+
+it("shows two of a workshop's text, its terminal and the stage on a phone", () => {
+  const phone = { ...laptop, width: 390, height: 700 }
+  expect(arrangeDesk(phone).isStageCovered).toBe(true)
+  const { places } = arrangeDesk({ ...phone, shows: { ...phone.shows, terminal: false } })
+  expect(places.tabs?.y).toBe(places.stage.height)
+})
