@@ -11,12 +11,12 @@ import { xrayStore } from '../session/view/xray-state'
 import { Cards } from './cards/cards'
 import { EntryCards } from './cards/lazy-entry-cards'
 import { mountProgressStore, useMountedParts } from './cards/mounted-parts'
+import { FOOTER_HEIGHT } from './choose-layout'
 import { Lanes } from './lanes'
 import { SPACING } from './layout/sizes'
 import type { StageLayout } from './layout/stage-layout'
 import { SMALL_WORKERS_MAX } from './layout/stage-plan'
 import { LEGEND_HEIGHT, Messages, useShowsMessages } from './messages/messages'
-
 import { HeartbeatLines } from './planes/heartbeats'
 import { Planes } from './planes/planes'
 import { PodLayer } from './pods/pod-layer'
@@ -29,7 +29,7 @@ import type { PaintedStage } from './surface/painted-stage'
 import { Surface, SurfaceFrame } from './surface/surface'
 import type { FrameSize } from './surface/surface-geometry'
 import { useZoomLevel } from './surface/zoom-level'
-import { FOOTER_HEIGHT, useStage } from './use-stage'
+import { useStage } from './use-stage'
 import { EntranceWires } from './wires/entrance-wire'
 import { FaultWires } from './wires/fault-wires'
 import { TrafficWires } from './wires/traffic-wires'
@@ -143,7 +143,7 @@ function CardsAndWires() {
   const mounted = useMountedParts()
   const { width, height, tiers, rows } = useStageContext().layout
   return (
-    <div className={rows ? 'rows contents' : 'contents'}>
+    <div className={rows ? 'rows contents' : 'contents'} data-slim={rows?.isSlim || undefined}>
       <div className="stage-extent" style={{ width, height }} />
       {!tiers && <Planes />}
       <Lanes />

@@ -31,7 +31,7 @@ import { useZoomLevel } from '../surface/zoom-level'
 const PILL_TEXT_SIZE = 13
 const PILL_SPACING = 40
 /** A narrower card shares its line in a row, and omits the workload's name from its own. */
-const SHARED_WIDTH = 120
+const SHARED_WIDTH = 104
 /** In a row, a narrower card has no icon, and only its count of ready endpoints. */
 const ROOMY_WIDTH = 160
 const NO_ENDPOINTS: readonly ServiceEndpoint[] = []

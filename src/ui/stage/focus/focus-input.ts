@@ -8,6 +8,7 @@ import {
 } from '../../../lab/lessons/stage-direction'
 import { matchesMachine } from '../../../lab/lessons/stage-targets'
 import type { TrafficInput } from '../layout/service-row'
+import { PHONE_WIDTH } from '../layout/sizes'
 import type { StageInput } from '../layout/stage-layout'
 import { SMALL_WORKERS_MAX } from '../layout/stage-plan'
 
@@ -22,7 +23,9 @@ export interface Tier {
   /** Which machines get a card, unless the tier has nothing to show and is folded. */
   readonly form: 'all' | 'marked' | 'none'
   readonly components: readonly ComponentId[]
-  /** The components that are in focus or stopped. If there are any, states are written out. */
+  /** The components that are in focus or stopped. */
+  readonly kept: readonly ComponentId[]
+  /** The same under a focus, and otherwise empty. If there are any, states are written out. */
   readonly named: readonly ComponentId[]
   /** The lines for a machine's taints, labels, size and operating system. */
   readonly traitLines: number
@@ -49,7 +52,7 @@ export interface FocusRequest extends Pick<FocusInput, 'opened' | 'hasWaitingPod
   /** The kind of each target that names objects, or '' while it is unknown. */
   readonly kinds: readonly string[]
   readonly faults: Faults
-  /** The machines that have pods in focus. Undefined if there are many. */
+  /** The machines that have pods in focus. Undefined unless they are a few of many. */
   readonly hosts: readonly string[] | undefined
 }
 
@@ -91,7 +94,8 @@ function wantedTier(
     role,
     ids,
     marked,
-    named,
+    kept: named,
+    named: targets.length > 0 ? named : [],
     form: isLarge ? 'marked' : 'all',
     components: focused.length > 0 || targets.length === 0 ? own : named,
     traitLines: focused.length > 0 && role !== 'etcd' ? (role === 'master' ? 2 : 1) : 0,
@@ -153,7 +157,7 @@ function inTiers(roles: readonly TierRole[], change: (tier: Tier) => Partial<Tie
 
 const UPPER = ['master', 'etcd'] as const
 const ALL = [...UPPER, 'worker'] as const
-const onlyNamed = ({ named }: Tier) => ({ components: named })
+const onlyKept = ({ kept }: Tier) => ({ components: kept })
 const emptied = () => ({ components: [], hasPods: false })
 const removed = () => ({ form: 'none' }) as const
 const noEntrance = () => ({ clients: [], balancers: [], hasProvider: false })
@@ -168,11 +172,12 @@ const noEmptyRow: Reduction = ({ hasWorkloadRow, chains = [], hasWaitingPods }) 
 export function reductionsOf(input: FocusInput): readonly FocusInput[] {
   const { opened, showsAll } = input
   const isOpenBelow = opened === 'pod' || opened === 'service'
+  const isPhone = input.width < PHONE_WIDTH && !input.presenterScaleMin
   const steps: Reduction[] = [
-    inTiers(['worker'], onlyNamed),
+    inTiers(['worker'], onlyKept),
     () => ({ podRows: 2 }),
     ...(showsAll ? [noEntrance, () => ({ dns: '' })] : []),
-    inTiers(UPPER, onlyNamed),
+    inTiers(UPPER, onlyKept),
     inTiers(ALL, ({ traitLines }) => ({ traitLines: Math.min(1, traitLines) })),
     inTiers(ALL, (tier) => (tier.hasPods || tier.marked.length > 0 ? {} : removed())),
     noEmptyRow,
@@ -204,7 +209,7 @@ export function reductionsOf(input: FocusInput): readonly FocusInput[] {
         ? [inTiers(['worker'], () => ({ hasPods: false }))]
         : [inTiers(['worker'], emptied), inTiers(['worker'], removed)]),
     )
-  } else steps.push(() => ({ chains: [] }), noEmptyRow)
+  } else if (!showsAll && isPhone) steps.push(() => ({ chains: [] }), noEmptyRow)
   // If only one row fits, it is that of the opened card.
   if (opened) steps.push(() => ({ hasVisitors: false }))
   const inputs = [input]

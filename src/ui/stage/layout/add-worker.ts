@@ -3,7 +3,7 @@ import type { StageLayout } from './stage-layout'
 
 const ATTRIBUTION_WIDTH = 60
 const ADD_WORKER_BESIDE = { width: 30, gap: 8 }
-const ADD_WORKER_BELOW = { width: 96, height: 20 }
+const ADD_WORKER_BELOW = { width: 96, height: 18 }
 
 /** Places Add worker beside the last worker, or below it if there is no room. Undefined if absent. */
 export function addWorkerRect(layout: StageLayout, workers: readonly string[]): Rect | undefined {
@@ -19,7 +19,7 @@ export function addWorkerRect(layout: StageLayout, workers: readonly string[]): 
   const below = {
     ...ADD_WORKER_BELOW,
     x: x + width - ADD_WORKER_BELOW.width,
-    y: layout.channelTop + 2,
+    y: layout.channelTop + 1,
   }
   // Without a row below the workers, the stage's corner has React Flow's attribution.
   const isLast = below.y + below.height > layout.height

@@ -85,7 +85,11 @@ export function masterSlots(layout: StageLayout, id: string): ComponentSlots {
   const rows = masterRows(width)
     .map((row) => row.filter((name) => !components || components[id]?.includes(name)))
     .filter((row) => row.length > 0)
-  return slotsOf(rows, width, SPACING[density])
+  const { head, componentRow } = SPACING[density]
+  const room = Math.floor((layout.masterHead - head) / componentRow)
+  if (!layout.rows || rows.length <= room) return slotsOf(rows, width, SPACING[density])
+  const ranked = [...new Set([...(layout.faults?.[id] ?? []), ...rows.flat()])]
+  return slotsOf(wrap(ranked, [2], width - 2 * PADDING).slice(0, room), width, SPACING[density])
 }
 
 export function workerSlots(layout: StageLayout, id: string): ComponentSlots {

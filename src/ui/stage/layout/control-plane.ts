@@ -59,7 +59,8 @@ export function placeControlPlane(
   const curtain = input.hasCurtain ? placeCurtain(input, row, top) : undefined
   if (curtain) bottom = curtain.y + curtain.height
   const masterWidth = widthAt(masterColumns)
-  const masterHead = head + masterRows(masterWidth / m).length * componentRow + padding / 2
+  const componentRows = masterRows(masterWidth / m).slice(0, input.masterRowsMax).length
+  const masterHead = head + componentRows * componentRow + padding / 2
   const votesGap = input.isSplit && masters.length > masterColumns ? SPLIT_GAP_ABOVE : 0
   placeGrid(masters, masterColumns, {
     y: bottom + (votesGap + (bottom > top.bottom ? GAP : wireRow)) * m,

@@ -2,6 +2,7 @@
 
 import type { Rect } from '../../base/rect'
 import type { ComponentId } from '../../kinds/machine/component-catalog'
+import type { Faults } from '../focus/focus-input'
 import type { PlacedTier } from '../focus/focus-layout'
 import type { PlacedRows } from '../rows/row'
 import { bodyHeightFor, COMFORT_ROWS } from './cell-grid'
@@ -12,7 +13,7 @@ import {
   type TrafficInput,
   type TrafficLayout,
 } from './service-row'
-import { type Density, NOTE_LINE, PLANE_MARGIN, SPACING } from './sizes'
+import { type Density, NOTE_LINE, PHONE_WIDTH, PLANE_MARGIN, SPACING } from './sizes'
 import { besideAddWorker, planStage, screenHeight, workerSizes } from './stage-plan'
 import { type Lane, placeWorkers, type WorkerGrid, workerGaps } from './worker-area'
 import { type ChainOutline, type PlacedChip, placeWorkloads } from './workload-row'
@@ -30,10 +31,14 @@ export interface StageInput extends TrafficInput {
   /** Those of `workers` that are simulated masters. Undefined if there are none. */
   readonly workerMasters?: readonly string[]
   readonly canAddWorker?: boolean
+  /** True if the app has enough workloads for rows. */
+  readonly isLargeApp?: boolean
   /** The zone of each worker, or '' for none. Lanes are sorted by zone name. */
   readonly zones: ReadonlyMap<string, string>
   /** The number of pod rows to reserve on each master card. */
   readonly masterLines: number
+  /** The most lines for a master's components. Undefined if there is no limit. */
+  readonly masterRowsMax?: number | undefined
   /** The chains of the workload row, oldest first. */
   readonly chains?: readonly ChainOutline[]
   /** True if the waiting area needs room for the reason why a pod can't be scheduled. */
@@ -89,6 +94,8 @@ export interface StageLayout extends TrafficLayout {
   readonly workerMasters?: StageInput['workerMasters']
   /** The height of a master's card above its pods, before magnification. */
   readonly masterHead: number
+  /** A master without room for all components shows the stopped ones first. */
+  readonly faults?: Faults | undefined
   /** The number of lines that a worker's meters take. 0 if it shows none. */
   readonly meterLines: number
   /** True if a worker's card is too narrow to show a fault beside its name. */
@@ -129,7 +136,7 @@ export interface StageLayout extends TrafficLayout {
 /** The wires' channel gets spare height, up to this much. */
 const CHANNEL_GROWTH_MAX = 28
 /** The stage scrolls rather than give a worker room for fewer pods. */
-const PODS_MIN = 3
+const PODS_MIN = { usual: 3, largeAppOnPhone: 6 }
 
 /** Computes the stage layout. The result is deterministic, and no two cards overlap. */
 export function layOutStage(input: StageInput): StageLayout {
@@ -155,9 +162,11 @@ export function layOutStage(input: StageInput): StageLayout {
   const { hasSlimWorkers, noteLines } = card
   const workerFoot = padding + Math.max(meterLines, noteLines) * NOTE_LINE
   const taken = workloads.bottom + workerGaps(plan.workers, m) + channel + trafficHeight
+  const isCramped = input.isLargeApp && width < PHONE_WIDTH
+  const podsMin = isCramped ? PODS_MIN.largeAppOnPhone : Math.min(PODS_MIN.usual, plan.pods)
   const height = Math.max(
     Math.floor((input.height / scale - taken) / plan.workers.rows) - card.diskRow,
-    card.head + bodyHeightFor(Math.min(PODS_MIN, plan.pods), card.width) + workerFoot,
+    card.head + bodyHeightFor(podsMin, card.width) + workerFoot,
   )
   const workerRow = { ...rowAt(workloads.bottom), width: narrowed.width / scale }
   const workers = placeWorkers(plan.workers, workerRow, { ...card, height })

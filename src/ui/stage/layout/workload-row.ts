@@ -59,6 +59,8 @@ interface WorkloadRow {
   readonly bottom: number
 }
 
+/** The rank of a workload whose pods last. */
+export const WORKLOAD_RANK = 3
 /** The id of the button that lists the chains that don't fit. */
 export const MORE_BUTTON = 'more-workloads'
 /** The room for an arrow between two chips. */

@@ -9,39 +9,59 @@ import { ToneIcon } from '../../marks/tone-icon'
 import { WorkloadMark } from '../../marks/workload-mark'
 import { useValue } from '../../session/sources/hooks'
 import { Card } from '../cards/card'
-import { usePlacedDisks } from '../disks/placed-disks'
 import { estimateWidth } from '../layout/sizes'
+import { WAITING } from '../pods/pod-index'
 import { useCells, useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { SOCKET_PITCH_MIN, SocketRow } from '../workloads/socket-row'
 import type { Chip } from '../workloads/workload-chains'
 import { AutoscalerChip, chipAttributes, MoreButton } from '../workloads/workload-chips'
-import type { PlacedRow } from './row'
-import { freeSpan } from './row-cells'
+import { nameEnd, type PlacedRow, shareLabel, TWO_LINES_HEIGHT } from './row'
 import { chipsByRow, objectsWithoutRow } from './row-chips'
 import { RowScroll } from './row-scroll'
 
-/** The width of a card's icon, gaps and padding. It must match rows.css. */
-const CARD_SPACING = 34
-/** A card of this height has its kind above its name. */
-const TWO_LINES_HEIGHT = 32
+/** The line height of the notes below the cards. It must match rows.css. */
+const NOTE_HEIGHT = 15
+
+const noteOf = (chip: Chip | undefined): string => chip?.stuck ?? chip?.note.slice(2) ?? ''
+
+/** Whether a note fits on a workload's card: above its name, or after it. */
+function holdsNote(row: PlacedRow, note: string): boolean {
+  const { width, height } = row.label
+  return (
+    nameEnd(height >= TWO_LINES_HEIGHT ? { ...row, name: '' } : row) + estimateWidth(note) <= width
+  )
+}
 
 export function RowCards() {
   const stage = useStageContext()
   const { views, layout } = stage
   const chips = chipsByRow(useValue(views.chains))
-  const cells = [...useCells().locations.values()].flatMap(({ cells }) => cells)
-  const taken = [...cells, ...usePlacedDisks().values()].map(({ rect }) => rect)
+  const { shown, rowOf, notes, isSlim } = layout.rows!
+  const waiting = useCells().locations.get(WAITING)?.cells
+  const pendingIn = ({ id }: PlacedRow) => waiting?.find(({ pods }) => rowOf(pods[0]!.pod) === id)
+  const rows = [...shown.values()].map((row) =>
+    pendingIn(row) ? { ...row, label: shareLabel(row).label } : row,
+  )
+  const longNotes = rows.flatMap((row) => {
+    const [chip] = chips.get(row.id) ?? []
+    const note = (chip?.stuck && pendingIn(row)?.pods[0]!.view.sentence) || noteOf(chip)
+    return note && !holdsNote(row, note) ? `${row.name}: ${note}` : []
+  })
+  useValue(views.disks)
   const others = objectsWithoutRow(stage)
   return (
     <>
       {others[0] && (
         <MoreButton choices={others} rect={layout.moreChips!}>
-          +{formatCount(others.length, 'object')}
+          +{isSlim ? others.length : formatCount(others.length, 'object')}
         </MoreButton>
       )}
       <RowScroll />
-      {[...layout.rows!.shown.values()].map((row) => {
+      <Card rect={{ ...notes, height: notes.height - (notes.height % NOTE_HEIGHT) }}>
+        <p className="row-notes">{longNotes.join('\n')}</p>
+      </Card>
+      {rows.map((row) => {
         const [chip, autoscaler] = chips.get(row.id) ?? []
         return (
           <Fragment key={row.id}>
@@ -67,18 +87,6 @@ export function RowCards() {
                 </Suspense>
               </Card>
             )}
-            {(chip?.stuck || chip?.note) && (
-              <Card
-                rect={freeSpan(
-                  row,
-                  taken.filter(({ y }) => y === row.pods.y),
-                )}
-              >
-                <p className="row-note" data-tone={chip.tone}>
-                  ← {chip.stuck ?? chip.note.slice(2)}
-                </p>
-              </Card>
-            )}
           </Fragment>
         )
       })}
@@ -89,7 +97,13 @@ export function RowCards() {
 const WorkloadLabel = memo(function WorkloadLabel({ chip, row }: { chip: Chip; row: PlacedRow }) {
   const { kind, name, replicas, progress, tone } = chip
   const { width, height } = row.label
-  const room = Math.max(3 * SOCKET_PITCH_MIN + 3, width - CARD_SPACING - estimateWidth(name))
+  const note = holdsNote(row, noteOf(chip)) ? noteOf(chip) : ''
+  const hasTwoLines = height >= TWO_LINES_HEIGHT
+  const room =
+    note && !hasTwoLines
+      ? 0
+      : width - Math.max(nameEnd(row), hasTwoLines ? nameEnd({ ...row, name: note || kind }) : 0)
+  const count = progress ? `${progress.done}/${progress.desired}` : ''
   const hasSockets =
     replicas &&
     replicas.wanted > 0 &&
@@ -98,6 +112,7 @@ const WorkloadLabel = memo(function WorkloadLabel({ chip, row }: { chip: Chip; r
     <StageItem
       {...chipAttributes(chip, useHue('workloads', chip.key))}
       className="workload row-label"
+      {...(chip.stuck && { title: `${kind} ${name}: ${chip.stuck}` })}
     >
       {!hasSockets && (tone === 'red' || tone === 'amber') ? (
         <ToneIcon tone={tone} size={14} />
@@ -105,13 +120,13 @@ const WorkloadLabel = memo(function WorkloadLabel({ chip, row }: { chip: Chip; r
         <KindIcon kind={kind} />
       )}
       <span className="mr-auto grid leading-3.5">
-        {height >= TWO_LINES_HEIGHT && <span className="text-[11px]">{kind}</span>}
+        {hasTwoLines && <span className="text-[11px]">{note || kind}</span>}
         <b className="truncate">{name}</b>
       </span>
       {hasSockets ? (
         <SocketRow replicas={replicas} width={room} height={Math.min(24, height - 1)} />
       ) : (
-        progress && `${progress.done}/${progress.desired}`
+        (!hasTwoLines && note) || (estimateWidth(count) <= room && count)
       )}
     </StageItem>
   )

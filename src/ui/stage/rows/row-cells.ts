@@ -8,21 +8,21 @@ import { Slots } from '../layout/slots'
 import { type CellItem, stackPods } from '../layout/stacks'
 import type { StageLayout } from '../layout/stage-layout'
 import { type PodIndex, type StagePod, WAITING } from '../pods/pod-index'
-import type { PlacedRow } from './row'
+import { type PlacedRow, shareLabel } from './row'
 
 type Cell = CellItem & { readonly rect: Rect; readonly scale: 1; readonly size: 'row' }
 
 const PADDING = 5
 const GAP = 3
 const DISK_WIDTH = 24
-/** The widths of a cell with only a cube, and of one with all its text. */
-const CELL_WIDTH = { min: 20, max: 190 }
+/** The widths of a cell with only a cube, with a name, and with all its text. */
+const CELL_WIDTH = { min: 20, named: 65, max: 190 }
 
 /** Undefined unless the location is a worker. */
-function crossing(layout: StageLayout, { pods }: PlacedRow, location: string): Rect | undefined {
+function crossing(layout: StageLayout, { label }: PlacedRow, location: string): Rect | undefined {
   const card = layout.machines.get(location)
   if (card?.y !== layout.workersTop) return undefined
-  return { ...pods, x: card.x + PADDING, width: card.width - 2 * PADDING }
+  return { ...label, x: card.x + PADDING, width: card.width - 2 * PADDING }
 }
 
 const hasClaim = ({ pod }: StagePod) =>
@@ -34,7 +34,7 @@ export class RowCells {
 
   /** Returns the cells of the rows in view. */
   arrange(podIndex: PodIndex, layout: StageLayout): readonly Cell[] {
-    const { shown, rowOf } = layout.rows!
+    const { shown, rowOf, isSlim } = layout.rows!
     const before = this.#slots
     this.#slots = new Map()
     const all = [...podIndex.locations.values()].flatMap(({ pods }) => pods)
@@ -53,17 +53,13 @@ export class RowCells {
         const slots = before.get(id + location) ?? new Slots()
         this.#slots.set(id + location, slots)
         const rest = { ...area, x: area.x + diskRoom, width: area.width - diskRoom }
-        return fill(rest, own, { slots, reserved, id })
+        // A lone pod's name comes before the room for a neighbor.
+        const isLone = isSlim && wanted <= others + 1 && rest.width < 2 * CELL_WIDTH.named
+        return fill(rest, own, { slots, reserved: isLone ? 1 : reserved, id })
       })
       const waiting = byLocation.get(WAITING)
-      const rect =
-        waiting &&
-        freeSpan(
-          row,
-          cells.map(({ rect }) => rect),
-          diskRoom,
-        )
-      return rect ? [...cells, cellOf(stackPods(waiting, 1, new Set())[0]!, rect, id)] : cells
+      if (!waiting) return cells
+      return [...cells, cellOf(stackPods(waiting, 1, new Set())[0]!, shareLabel(row).pending, id)]
     })
   }
 }
@@ -85,7 +81,7 @@ function fill(
   pods: readonly StagePod[],
   { slots, reserved, id }: { slots: Slots; reserved: number; id: string },
 ): readonly Cell[] {
-  const capacity = Math.floor((area.width + GAP) / (CELL_WIDTH.min + GAP))
+  const capacity = Math.max(1, Math.floor((area.width + GAP) / (CELL_WIDTH.min + GAP)))
   const isStacked = pods.length > capacity
   const items = stackPods(
     pods,
@@ -104,19 +100,6 @@ function fill(
     const width = grows ? Math.min(CELL_WIDTH.max, area.width - slot * step) : step - GAP
     return cellOf(item, { ...area, x: area.x + slot * step, width }, id)
   })
-}
-
-/** Returns the widest part of a row that has no pod or disk. Undefined if not even a cube fits. */
-export function freeSpan(
-  { pods }: PlacedRow,
-  taken: readonly Rect[],
-  diskRoom = 0,
-): Rect | undefined {
-  const sorted = taken.toSorted((a, b) => a.x - b.x)
-  const starts = [pods.x + PADDING, ...sorted.map(({ x, width }) => x + width + GAP)]
-  const ends = [...sorted.map(({ x }) => x - GAP - diskRoom), pods.x + pods.width - PADDING]
-  const spans = starts.map((x, index) => ({ ...pods, x, width: ends[index]! - x }))
-  return spans.sort((a, b) => b.width - a.width).find(({ width }) => width >= CELL_WIDTH.min)
 }
 
 /** Places each disk left of a pod that uses it, on the worker that has it. Other disks get no card. */

@@ -2,14 +2,14 @@
 
 import { useStore, useStoreApi } from '@xyflow/react'
 import { ChevronDown, ChevronUp } from 'lucide-react'
-import { useEffect, useEffectEvent } from 'react'
+import { useEffect, useEffectEvent, useRef } from 'react'
 import { splitKey } from '../../../api/object'
 import { isAlarm } from '../../../lab/diagnosis/alarms'
 import { entryOf, objectId } from '../../../lab/diagnosis/diagnosis'
 import { diagnosisOf } from '../../kinds/cluster/diagnosis'
 import { usePage, useSession } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
-import { useValue } from '../../session/sources/hooks'
+import { useLab, useValue } from '../../session/sources/hooks'
 import { type Subject, sameSubject } from '../../session/subject'
 import { Card } from '../cards/card'
 import { type StageContextValue, useStageContext } from '../stage-context'
@@ -46,6 +46,7 @@ export function scrollToSubject(
 export function RowScroll() {
   const { all, first, firstMax, shown, head, foot } = useStageContext().layout.rows!
   useScrollGestures()
+  useScrollToAction()
   if (firstMax === 0) {
     return (
       <Card rect={head}>
@@ -65,6 +66,29 @@ export function RowScroll() {
   )
 }
 
+const objectIdsOf = (row: Row): readonly string[] =>
+  [row, ...row.cards.map((key) => ({ kind: 'Service', ...splitKey(key) }))].map(objectId)
+
+/** Scrolls once to the subject of each action, unless one of its subjects is in view. */
+function useScrollToAction(): void {
+  const page = usePage()
+  const { all, shown } = useStageContext().layout.rows!
+  const action = useLab((lab) => lab?.report?.action, [])
+  const entries = useLab((lab) => lab?.report?.entries, [])
+  const seen = useRef({ all, action })
+  useEffect(() => {
+    const before = seen.current
+    const subjects = all.filter(
+      (row) =>
+        !before.all.some(({ id, replicas }) => id === row.id && replicas === row.replicas) ||
+        objectIdsOf(row).some((id) => entries?.includes(id)),
+    )
+    seen.current = { all, action: subjects[0] ? action : before.action }
+    if (action !== before.action && subjects[0] && !subjects.some(({ id }) => shown.has(id)))
+      scrollTo(page, all.indexOf(subjects[0]))
+  }, [all, shown, action, entries])
+}
+
 interface EdgeProps {
   readonly id: string
   /** The rows beyond this edge, the nearest first. */
@@ -79,8 +103,8 @@ function Edge({ id, hidden, next }: EdgeProps) {
   const { all, first } = useStageContext().layout.rows!
   const diagnosis = useValue(diagnosisOf(session))
   const broken = hidden.filter((row) =>
-    [row, ...row.cards.map((key) => ({ kind: 'Service', ...splitKey(key) }))]
-      .flatMap((object) => entryOf(diagnosis, objectId(object)) ?? [])
+    objectIdsOf(row)
+      .flatMap((id) => entryOf(diagnosis, id) ?? [])
       .some(isAlarm),
   )
   const [Icon, side, end] =

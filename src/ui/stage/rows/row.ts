@@ -5,6 +5,7 @@ import { controllerOf, type KubeObject } from '../../../api/object'
 import { GATEWAY_NAMESPACE, INGRESS_NAMESPACE } from '../../../lab/spec/system-namespaces'
 import type { Rect } from '../../base/rect'
 import { workloadNameOf } from '../../kinds/pod/names'
+import { estimateWidth } from '../layout/sizes'
 
 /** A row's structure, which no status changes. */
 export interface Row {
@@ -26,9 +27,8 @@ export interface Row {
 }
 
 export interface PlacedRow extends Row {
-  /** The workload's card, and the line of its pods across all workers. */
+  /** The workload's card. Its pods are level with it. */
   readonly label: Rect
-  readonly pods: Rect
   /** The room for its autoscaler's card. Undefined if it has none. */
   readonly autoscaler: Rect | undefined
   /** The room for the namespace's name. Undefined unless the row is the first in one of several. */
@@ -42,6 +42,12 @@ export interface PlacedRows {
   /** The index of the first row in view, and the highest index to which it can scroll. */
   readonly first: number
   readonly firstMax: number
+  /** Whether all rows fit, apart from the transient ones. */
+  readonly fitsAll: boolean
+  /** Whether the columns beside the workers have less than their usual widths. */
+  readonly isSlim: boolean
+  /** The free room below the workloads' cards. */
+  readonly notes: Rect
   /** The distance from a pod to the wire below it. */
   readonly wireDrop: number
   /** The x coordinate at which wires change rows. */
@@ -70,4 +76,24 @@ export function rowIdOf(pod: Pod, jobs: { get(key: string): KubeObject | undefin
   if (parent?.kind === 'CronJob') return `CronJob ${namespace}/${parent.name}`
   const name = workloadNameOf(pod)
   return `${name === owner.name ? owner.kind : 'Deployment'} ${namespace}/${name}`
+}
+
+/** The width of a card's icon, gaps and padding. It must match rows.css. */
+const CARD_SPACING = 34
+/** A card of this height has its kind above its name. */
+export const TWO_LINES_HEIGHT = 32
+const PENDING_WIDTH_MIN = 24
+
+/** Returns the width of a card that holds only the workload's icon and name. */
+export const nameEnd = ({ name }: Row): number => CARD_SPACING + estimateWidth(name)
+
+/** Pending pods run on no machine, so they take a part of the room of their workload's card. */
+export function shareLabel(row: PlacedRow): Record<'label' | 'pending', Rect> {
+  const { x, y, width, height } = row.label
+  if (height >= TWO_LINES_HEIGHT) {
+    const label = { ...row.label, height: height / 2 }
+    return { label, pending: { ...label, y: y + label.height } }
+  }
+  const label = { ...row.label, width: Math.min(nameEnd(row), width - PENDING_WIDTH_MIN) }
+  return { label, pending: { ...label, x: x + label.width, width: width - label.width } }
 }

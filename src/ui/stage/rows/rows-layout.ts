@@ -5,21 +5,23 @@ import { placeControlPlane } from '../layout/control-plane'
 import { balancerKey, VISITORS } from '../layout/service-row'
 import {
   type Density,
-  estimateWidth,
   MARGIN,
   NOTE_LINE,
+  PHONE_WIDTH,
   PLANE_MARGIN,
   SLIM_CARD,
   SPACING,
 } from '../layout/sizes'
 import type { StageInput, StageLayout } from '../layout/stage-layout'
-import { isProxyNamespace, type PlacedRow, type PlacedRows, type Row } from './row'
+import { isProxyNamespace, nameEnd, type PlacedRow, type PlacedRows, type Row } from './row'
 
-export interface RowsInput extends StageInput, Pick<PlacedRows, 'rowOf'> {
+export interface RowsContent extends Pick<PlacedRows, 'rowOf'> {
   readonly rows: readonly Row[]
   /** The index of the first row in view. It may be too high. */
   readonly first: number
 }
+
+export type RowsInput = StageInput & RowsContent
 
 interface Fit {
   readonly scale: number
@@ -30,22 +32,25 @@ interface Fit {
   readonly hasComponents: boolean
   /** How many Services of one workload share a line. */
   readonly cardsPerLine: number
-  /** If true, the workers have the whole width, and a row has its pods below its other cards. */
-  readonly isStacked?: boolean
+  readonly masterRowsMax?: number
+  /** If true, namespaces get headings only if two rows have the same name. */
+  readonly savesHeadings?: boolean
 }
 
 const COLUMN_GAP = 6
 /** The gap between the workers and the Services, in which wires change rows. */
-const TRUNK_GAP = 20
+const TRUNK_GAP = 16
 const FOOT = 21
+/** The height of a worker's notes below the rows. */
+const WORKER_FOOT = 18
 const HEADING = 16
-/** The height of the line that Visitors has above stacked rows. */
-const VISITORS_LINE = 30
 const PITCH_MAX = 46
-/** What a workload's card needs beside its name, for its icon, sockets and padding. */
-const LABEL_SPACING = 76
-const LABEL_WIDTH = { min: 168, max: 330 }
-const CARD_WIDTH = { min: 164, max: 204 }
+/** What a workload's card has after its name: a count, its sockets, or also a Pending pod's word. */
+const AFTER_NAME = { slim: 26, min: 42, max: 130 }
+const LABEL_WIDTH = { slim: 128, min: 168, max: 380 }
+const CARD_WIDTH = { slim: 108, min: 164, max: 204 }
+/** A worker holds the end of its name, its whole name, or the names of two pods. */
+const WORKER_WIDTH = { min: 54, named: 94, twoPods: 140 }
 const AUTOSCALER_WIDTH = 38
 const BUTTON_WIDTHS = { add: 92, more: 80, dns: 72 }
 /** A worker of this width has its three components in one line. */
@@ -54,13 +59,13 @@ const MASTER_WIDTH_MIN = 120
 /** An enlarged stage keeps this width, at which three masters have one line of components. */
 const ENLARGED_WIDTH_MIN = 960
 const LINES_MIN = 3
-/** An audience can't scroll, so presenter mode gives up some of its text size for all rows. */
-const PRESENTER_SHARES = [1, 0.93, 0.86, 0.8, 0.74]
+/** Rows that scroll keep this many lines in view if they can. */
+const LINES_WANTED = 6
 
 const TIGHT: Fit = {
   scale: 1,
   density: 'tight',
-  workerWidthMin: 94,
+  workerWidthMin: WORKER_WIDTH.named,
   pitchMin: 23,
   hasComponents: true,
   cardsPerLine: 1,
@@ -81,83 +86,89 @@ export function layOutRows(input: RowsInput, scaleMax: number): StageLayout | un
   const larger = [1.4, 1.3, 1.2, 1.1].filter(
     (scale) => scale <= Math.min(scaleMax, input.width / ENLARGED_WIDTH_MIN),
   )
-  const smaller = presenterScaleMin ? PRESENTER_SHARES.map((one) => one * presenterScaleMin) : []
-  const bare = { ...TIGHT, scale: smaller.at(-1) ?? 1, pitchMin: 22, hasComponents: false }
-  const fits = [
+  // Presenter mode falls to normal type before it gets the densest forms.
+  const isDense = !presenterScaleMin && input.width >= PHONE_WIDTH
+  const tight = isDense ? { ...TIGHT, workerWidthMin: WORKER_WIDTH.min } : TIGHT
+  const bare = { ...tight, scale: presenterScaleMin ?? 1, pitchMin: 22, hasComponents: false }
+  const low = { ...bare, masterRowsMax: 1 }
+  const lowest = { ...low, pitchMin: 20, cardsPerLine: 3, savesHeadings: true }
+  const plans = [
     ...[...larger, 1].map((scale) => ({ ...COMFORTABLE, scale })),
-    ...[1, ...smaller].flatMap((scale) => [TIGHT, bare].map((fit) => ({ ...fit, scale }))),
-    { ...bare, cardsPerLine: 2 },
+    ...[1, bare.scale].flatMap((scale) => [tight, bare].map((fit) => ({ ...fit, scale }))),
+    ...(isDense
+      ? [{ ...bare, cardsPerLine: 2 }, low, lowest, { ...lowest, masterRowsMax: 0 }]
+      : []),
   ]
-  const planAll = (some: readonly Fit[]) =>
-    some
-      .map((fit) => planOf(input, fit))
-      .filter(
-        (one) => one.workerWidth >= one.workerWidthMin && one.room >= LINES_MIN * one.pitchMin,
-      )
-  const plans = planAll(fits)
+    .map((fit) => planOf(input, fit))
+    .filter((one) => one.workerWidth >= one.workerWidthMin && one.room >= LINES_MIN * one.pitchMin)
   const plan =
     plans.find(({ fitsAll }) => fitsAll) ??
-    plans.at(-2) ??
-    planAll([{ ...bare, isStacked: true }])[0]
+    plans.find((one) => !one.hasComponents && one.room >= LINES_WANTED * one.pitchMin) ??
+    plans.at(-1)
   return plan && input.workers.length > 0 ? place(input, plan) : undefined
 }
 
 type Plan = ReturnType<typeof planOf>
 
-const clamp = (value: number, { min, max }: typeof CARD_WIDTH) =>
+const clamp = (value: number, { min, max }: Record<'min' | 'max', number>) =>
   Math.min(max, Math.max(min, value))
 
-/** Shares the width among the columns. `left` is that of the first worker. */
-function widthsOf(
-  rows: readonly Row[],
-  { width, workerCount, isStacked }: { width: number; workerCount: number; isStacked: boolean },
-) {
-  const nameWidths = rows.map(({ kind, name, hasAutoscaler }) =>
-    kind ? estimateWidth(name) + (hasAutoscaler ? AUTOSCALER_WIDTH : 0) : 0,
+/** Shares the width among the columns. Those beside the workers are slim if pods would lose their names. */
+function widthsOf(rows: readonly Row[], width: number, workerCount: number) {
+  // A proxy isn't the user's workload, so its long name may be cut.
+  const named = rows.filter(({ kind, namespace }) => kind && !isProxyNamespace(namespace))
+  const name = Math.max(
+    ...named.map((row) => nameEnd(row) + (row.hasAutoscaler ? AUTOSCALER_WIDTH : 0)),
   )
-  const inner = width - 2 * MARGIN
-  const labelWidth = Math.min(
-    0.6 * inner,
-    clamp(Math.max(...nameWidths) + LABEL_SPACING, LABEL_WIDTH),
-  )
-  const rest = inner - labelWidth - COLUMN_GAP
-  const spare = rest - TRUNK_GAP - workerCount * (COMPONENTS_WIDTH + 2 * COLUMN_GAP) + COLUMN_GAP
-  const cardWidth = isStacked ? Math.min(rest, CARD_WIDTH.max) : clamp(spare, CARD_WIDTH)
-  const left = isStacked ? MARGIN - 4 : MARGIN + labelWidth + COLUMN_GAP
-  const workersWidth = isStacked ? width - 2 * left : rest - TRUNK_GAP - cardWidth
-  const workerWidth = (workersWidth + COLUMN_GAP) / workerCount - COLUMN_GAP
-  return { width, labelWidth, cardWidth, left, workersWidth, workerWidth }
+  const inner = width - 2 * MARGIN - TRUNK_GAP
+  const beside = (workerWidth: number) => inner - workerCount * (workerWidth + COLUMN_GAP)
+  const usual = clamp(name + AFTER_NAME.min, LABEL_WIDTH)
+  const isSlim = usual + CARD_WIDTH.min > beside(WORKER_WIDTH.twoPods)
+  const spare = beside(isSlim ? WORKER_WIDTH.twoPods : COMPONENTS_WIDTH + COLUMN_GAP)
+  const cardWidth = isSlim
+    ? Math.max(CARD_WIDTH.slim, spare - usual)
+    : clamp(spare - usual, CARD_WIDTH)
+  const slim = Math.min(name + AFTER_NAME.slim, beside(WORKER_WIDTH.min + 1) - cardWidth)
+  const labelWidth = clamp(spare - cardWidth, {
+    min: isSlim ? Math.max(LABEL_WIDTH.slim, slim) : usual,
+    max: clamp(name + AFTER_NAME.max, LABEL_WIDTH),
+  })
+  const workerWidth = (inner - labelWidth - cardWidth) / workerCount - COLUMN_GAP
+  return { width, labelWidth, cardWidth, workerWidth, isSlim }
 }
 
 function planOf(input: RowsInput, fit: Fit) {
   const { rows, workers, masters } = input
-  const { scale, density, isStacked = false } = fit
+  const { scale, density, masterRowsMax } = fit
   const { aboveWorkers, head, componentRow } = SPACING[density]
   const [width, height] = [input.width / scale, input.height / scale]
   const columns = clamp(masters.length, { min: 1, max: Math.floor(width / MASTER_WIDTH_MIN) })
-  const control = placeControlPlane(input, { width, y: 0, m: 1, density }, columns)
+  const control = placeControlPlane(
+    { ...input, masterRowsMax },
+    { width, y: 0, m: 1, density },
+    columns,
+  )
   const lasting = rows.filter(({ isTransient }) => !isTransient)
-  const workersTop = control.bottom + aboveWorkers + (isStacked ? VISITORS_LINE + FOOT : 0)
-  const widths = widthsOf(lasting, { width, workerCount: workers.length, isStacked })
+  const workersTop = control.bottom + aboveWorkers
+  const widths = widthsOf(lasting, width, workers.length)
   const componentRows =
     input.workerMasters && widths.workerWidth >= COMPONENTS_WIDTH
       ? workerMasterRows(widths.workerWidth, [WORKER_COMPONENTS]).length
       : 1
   const top = workersTop + head + (fit.hasComponents ? componentRows * componentRow : 3) + 2
-  const workersBottom = height - (isStacked ? FOOT + 2 : 0)
-  const room = workersBottom - top - FOOT
+  const room = height - top - WORKER_FOOT
   const grouped = lasting.filter(({ namespace }) => namespace && !isProxyNamespace(namespace))
   const firsts = grouped.filter((row, index) => row.namespace !== grouped[index - 1]?.namespace)
-  const headed = new Set(firsts.length > 1 ? firsts : [])
-  const linesOf = ({ cards }: Row) =>
-    Math.max(1, Math.ceil(cards.length / fit.cardsPerLine)) + Number(isStacked)
+  const hasTwins = new Set(grouped.map(({ name }) => name)).size < grouped.length
+  const headed = new Set(firsts.length > 1 && (hasTwins || !fit.savesHeadings) ? firsts : [])
+  const linesOf = ({ cards }: Row) => Math.max(1, Math.ceil(cards.length / fit.cardsPerLine))
   const lines = lasting.reduce((sum, row) => sum + linesOf(row), 0)
   const free = room - headed.size * HEADING
   // A spare line lets a Job or a bare pod appear without moving a row.
   const pitch = clamp(Math.floor(free / (lines + 1)), { min: fit.pitchMin, max: PITCH_MAX })
   const heightOf = (row: Row) =>
     Math.min(room, linesOf(row) * pitch + (headed.has(row) ? HEADING : 0))
-  const heights = { height, workersTop, workersBottom, top, room, pitch, heightOf }
+  const heights = { height, workersTop, top, room, pitch, heightOf }
   return { ...fit, ...widths, ...heights, control, headed, fitsAll: lines * pitch <= free }
 }
 
@@ -185,21 +196,13 @@ function placeRows({ rows, ...input }: RowsInput, plan: Plan) {
     bottom += plan.heightOf(row)
     const label = { ...line, y, width: labelWidth - (row.hasAutoscaler ? AUTOSCALER_WIDTH : 0) }
     const beside = { ...label, x: MARGIN + label.width + 2, width: AUTOSCALER_WIDTH - 2 }
-    const cardsBottom = bottom - (plan.isStacked ? pitch : 0)
-    const pods = {
-      ...line,
-      x: plan.left,
-      y: plan.isStacked ? cardsBottom - gap / 2 : y,
-      width: plan.workersWidth,
-    }
     shown.set(row.id, {
       ...row,
-      pods,
       label,
       heading,
       autoscaler: row.hasAutoscaler ? beside : undefined,
     })
-    const columns = Math.ceil(row.cards.length / Math.floor((cardsBottom - y + 1) / pitch))
+    const columns = Math.ceil(row.cards.length / Math.floor((bottom - y + 1) / pitch))
     const step = (cardWidth + 2) / columns
     row.cards.forEach((key, index) => {
       const x = plan.width - MARGIN - cardWidth + (index % columns) * step
@@ -211,28 +214,21 @@ function placeRows({ rows, ...input }: RowsInput, plan: Plan) {
         cards.set(key, { ...above, height: above.height + pitch })
     }
   }
-  return { cards, shown, first, firstMax, wireDrop: gap / 2 }
+  const notes = {
+    x: MARGIN,
+    y: bottom,
+    width: labelWidth,
+    height: plan.height - (firstMax && WORKER_FOOT) - bottom,
+  }
+  return { cards, shown, notes, first, firstMax, wireDrop: gap / 2 }
 }
 
-/** Places what stands around the rows: in their corners or, if they are stacked, in lines of its own. */
-function placeFrame({ width, height, top, labelWidth, cardWidth, control, isStacked }: Plan) {
+/** Places what stands in the corners around the rows. */
+function placeFrame({ width, height, top, labelWidth, cardWidth, control }: Plan) {
   const y = control.bottom + 6
   const foot = { x: MARGIN, y: height - FOOT, width: labelWidth, height: FOOT - 2 }
   const dns = { ...foot, x: width - MARGIN - BUTTON_WIDTHS.dns, width: BUTTON_WIDTHS.dns }
   const { add, more } = BUTTON_WIDTHS
-  if (isStacked) {
-    const line = { ...foot, y: y + VISITORS_LINE, width: width - 2 * MARGIN }
-    return {
-      dns,
-      foot: { ...foot, width: line.width - 2 * dns.width - 10 },
-      moreChips: { ...line, width: more },
-      head: { ...line, x: MARGIN + more + 4, width: line.width - more - add - 8 },
-      addWorker: { ...line, x: width - MARGIN - add, width: add },
-      visitors: { ...line, y, height: VISITORS_LINE - 5 },
-      traffic: { x: 2, y: y - 2, width: width - 2, height: VISITORS_LINE - 1 },
-      trunk: width - MARGIN / 2,
-    }
-  }
   const x = width - MARGIN - cardWidth
   return {
     dns,
@@ -249,8 +245,10 @@ function placeFrame({ width, height, top, labelWidth, cardWidth, control, isStac
 function place(input: RowsInput, plan: Plan): StageLayout {
   const { width, height, scale, density, workersTop, top, workerWidth } = plan
   const { bottom: controlBottom, ...control } = plan.control
-  const lefts = input.workers.map((_, index) => plan.left + index * (workerWidth + COLUMN_GAP))
-  const column = { y: workersTop, width: workerWidth, height: plan.workersBottom - workersTop }
+  const { isSlim, fitsAll } = plan
+  const left = MARGIN + plan.labelWidth + COLUMN_GAP
+  const lefts = input.workers.map((_, index) => left + index * (workerWidth + COLUMN_GAP))
+  const column = { y: workersTop, width: workerWidth, height: height - workersTop }
   const workers = input.workers.map((id, index) => [id, { ...column, x: lefts[index]! }] as const)
   const { cards, ...rows } = placeRows(input, plan)
   const { dns, visitors, traffic, moreChips, ...frame } = placeFrame(plan)
@@ -260,7 +258,7 @@ function place(input: RowsInput, plan: Plan): StageLayout {
   const hasComponents = plan.hasComponents && workerWidth >= COMPONENTS_WIDTH && !input.components
   return {
     ...control,
-    rows: { ...rows, ...frame, all: input.rows, rowOf: input.rowOf },
+    rows: { ...rows, ...frame, isSlim, fitsAll, all: input.rows, rowOf: input.rowOf },
     width,
     height,
     scale,

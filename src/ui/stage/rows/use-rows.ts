@@ -4,7 +4,7 @@ import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
 import { useSession } from '../../session/owners/contexts'
 import { perSession, runStore } from '../../session/owners/stores'
 import { type Derived, derive, deriveAsIs } from '../../session/sources/derive'
-import { useDerived, useValue } from '../../session/sources/hooks'
+import { useDerived } from '../../session/sources/hooks'
 import { LazyModule } from '../../session/sources/lazy-module'
 import { editorLinkOf, incomingOf } from '../../session/work/editor-link'
 import type { StageViews } from '../stage-model'
@@ -12,7 +12,6 @@ import { chainTables } from '../workloads/workload-chains'
 import { LASTING_KINDS, type Row } from './row'
 
 const ROWS_WORKLOADS_MIN = 4
-const ROWS_WORKERS_MAX = 6
 
 /** The order of the rows needs the app's graph, which a small app doesn't load. */
 const rowList = new LazyModule(() => import('./row-list'))
@@ -41,12 +40,10 @@ export const isLargeAppOf = perSession((session) => {
   )
 })
 
-/** Undefined for a small app or a large cluster, and until the code has loaded. */
-export function useRows(views: StageViews): readonly Row[] | undefined {
+/** Undefined unless rows are wanted, and until the code has loaded. */
+export function useRows(views: StageViews, isWanted: boolean): readonly Row[] | undefined {
   const session = useSession()
   const { drafts } = editorLinkOf(session)
-  const workerCount = useValue(views.workers).size
-  const isWanted = useValue(isLargeAppOf(session)) && workerCount <= ROWS_WORKERS_MAX
   const module = useDerived(
     () =>
       deriveAsIs([rowList, drafts], () =>

@@ -19,7 +19,12 @@ import type { ClusterTables } from '../../session/objects/cluster-store'
 import { subjectOf } from '../../session/objects/object-path'
 import type { Subject } from '../../session/subject'
 import { DEFAULT_TEXT_SIZE, estimateWidth } from '../layout/sizes'
-import { type ChainOutline, type ChipOutline, SIBLING_GAP } from '../layout/workload-row'
+import {
+  type ChainOutline,
+  type ChipOutline,
+  SIBLING_GAP,
+  WORKLOAD_RANK,
+} from '../layout/workload-row'
 import { subjectId } from '../surface/surface-geometry'
 
 /** One object in the workload row. */
@@ -230,7 +235,7 @@ function progressSummary({ done, desired, label }: Progress): string {
 }
 
 /** Widths in pixels: the most room for a name and for a state, and a chip's icon, gaps and padding. */
-const NAME_WIDTH_MAX = 190
+const NAME_WIDTH_MAX = 290
 const TEXT_WIDTH_MAX = 230
 const CHIP_SPACING = 40
 /** Counts have room for two digits, so that scaling moves no chip. */
@@ -271,7 +276,7 @@ const ATTACHED_KINDS = ['ConfigMap', 'Secret', 'NetworkPolicy', 'PodDisruptionBu
 function rankOf({ kind, progress }: Chip): number {
   if (ATTACHED_KINDS.includes(kind)) return 0
   if (kind === 'CronJob' || kind === 'Job') return 2
-  return progress ? 3 : 1
+  return progress ? WORKLOAD_RANK : 1
 }
 
 /** Reduces a chain to what the stage layout needs, which changes far less often than its counts. */

@@ -1,0 +1,48 @@
+// Every case in which a rule of src/ui/stage/SPEC.md yields.
+
+import { LOW_HEIGHT, PHONE_WIDTH } from '../../ui/stage/layout/sizes'
+import type { Picture } from './picture'
+
+export type Rule = `PC${1 | 2 | 3 | 4 | 5 | 6}`
+
+interface Exemption {
+  readonly rules: readonly Rule[]
+  readonly reason: string
+  applies(picture: Picture): boolean
+}
+
+const hasFocus = ({ scene }: Picture) => !!scene.request?.targets[0]
+
+export const EXEMPTIONS: readonly Exemption[] = [
+  {
+    rules: ['PC1', 'PC3'],
+    reason: 'A split sorts the machines by side, and has no rows, so it counts workloads sooner.',
+    applies: ({ scene }) => !!scene.isSplit,
+  },
+  {
+    rules: ['PC1'],
+    reason: 'What is broken is never folded away: a fault unfolds its machine or its component.',
+    applies(picture) {
+      const { scene, layout } = picture
+      const faults = scene.request?.faults ?? {}
+      const unfoldsMasters = scene.width < PHONE_WIDTH && scene.masters.some((id) => faults[id])
+      return hasFocus(picture) || unfoldsMasters || !!layout.tiers?.some(({ kept }) => kept[0])
+    },
+  },
+  {
+    rules: ['PC1'],
+    reason: "Outside rows, the reason why a pod can't be scheduled gets lines above the workers.",
+    applies: ({ scene, layout }) => !!scene.hasWaitingReason && !layout.rows,
+  },
+  {
+    rules: ['PC3'],
+    reason: "On a phone, a lesson's step keeps its pods and Visitors before the workloads' cards.",
+    applies: (picture) => hasFocus(picture) && picture.scene.width < PHONE_WIDTH,
+  },
+  {
+    rules: ['PC3'],
+    reason: 'On a low stage, dedicated etcd machines take the room of two rows, which are counted.',
+    applies: ({ scene, layout }) =>
+      !!scene.etcd?.[0] && scene.height < LOW_HEIGHT && (layout.rows?.shown.size ?? 0) >= 4,
+  },
+]

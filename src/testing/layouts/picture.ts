@@ -1,0 +1,95 @@
+// Lays out a case as the page does, and reduces any layout to one list of rectangles.
+
+import type { Pod } from '../../api/generated/core-v1'
+import { groupBy } from '../../std/group-by'
+import type { Rect } from '../../ui/base/rect'
+import type { Disk } from '../../ui/kinds/storage/disks'
+import { chooseLayout, wantsRows } from '../../ui/stage/choose-layout'
+import { addWorkerRect } from '../../ui/stage/layout/add-worker'
+import { placeDisks } from '../../ui/stage/layout/disk-row'
+import type { StageLayout } from '../../ui/stage/layout/stage-layout'
+import { trafficLabelRect } from '../../ui/stage/planes/plane-labels'
+import { CellAllocator } from '../../ui/stage/pods/cell-allocator'
+import { type PodIndex, type StagePod, WAITING } from '../../ui/stage/pods/pod-index'
+import { shareLabel } from '../../ui/stage/rows/row'
+import { placeRowDisks } from '../../ui/stage/rows/row-cells'
+import type { LayoutCase } from './random-case'
+
+export interface Box {
+  readonly type: 'machine' | 'object' | 'pod' | 'disk' | 'label'
+  readonly id: string
+  /** In stage pixels. */
+  readonly rect: Rect
+  /** The pods of a cell. Undefined for other boxes. */
+  readonly pods?: readonly StagePod[]
+}
+
+export interface Picture extends LayoutCase {
+  readonly layout: StageLayout
+  readonly boxes: readonly Box[]
+}
+
+function podIndexOf({ workloads }: LayoutCase): PodIndex {
+  const all = workloads.flatMap(({ id, key, name, pods, hasDisk }) =>
+    pods.map((location, at) => {
+      const volumes = hasDisk ? [{ persistentVolumeClaim: {} }] : []
+      const pod = { metadata: { name: id }, spec: { volumes } }
+      const view = { state: location === WAITING ? 'unscheduled' : 'ready' }
+      return { key: `${key}-${at}`, owner: key, ownerName: name, location, view, pod } as StagePod
+    }),
+  )
+  const groups = [...groupBy(all, ({ location }) => location)]
+  return {
+    locations: new Map(
+      groups.map(([location, pods]) => [location, { location, pods, slots: [...pods.keys()] }]),
+    ),
+    count: all.length,
+    pod: (key) => all.find((one) => one.key === key),
+  }
+}
+
+function disksOf({ workloads, scene }: LayoutCase, layout: StageLayout, podIndex: PodIndex) {
+  const disks = workloads
+    .filter(({ hasDisk }) => hasDisk)
+    .map(
+      ({ key, pods }): Partial<Disk> => ({ path: key, node: pods[0], pods: [`${key}-0`] }),
+    ) as Disk[]
+  return layout.rows
+    ? placeRowDisks(disks, layout, podIndex)
+    : placeDisks(disks, layout, new Set(scene.workers))
+}
+
+export function pictureOf(given: LayoutCase): Picture {
+  const { scene, workloads } = given
+  const content = { rows: given.rows, first: 0, rowOf: ({ metadata }: Pod) => metadata.name }
+  const { canAddWorker, workerMasters } = scene
+  const chosen = chooseLayout(scene, wantsRows(scene) ? content : undefined)
+  const layout = { ...chosen, canAddWorker, workerMasters }
+  const { rows, tiers } = layout
+  const boxes: Box[] = []
+  const add = (type: Box['type'], id: string, rect: Rect | undefined) => {
+    if (rect) boxes.push({ type, id, rect })
+  }
+  for (const [id, rect] of layout.machines) add('machine', id, rect)
+  for (const [id, rect] of layout.trafficCards) add('object', id, rect)
+  for (const [id, { rect }] of layout.chips)
+    add('object', id.replace('deployment:', 'Deployment '), rect)
+  for (const row of rows?.shown.values() ?? []) {
+    const hasPending = workloads.some(({ id, pods }) => id === row.id && pods.includes(WAITING))
+    if (row.kind) add('object', row.id, (hasPending ? shareLabel(row) : row).label)
+    add('object', `autoscaler of ${row.id}`, row.autoscaler)
+    add('label', `heading of ${row.id}`, row.heading)
+  }
+  for (const id of ['provider', 'curtain', 'moreChips'] as const) add('object', id, layout[id])
+  for (const id of ['head', 'foot'] as const) add('label', id, rows?.[id])
+  for (const { role, line } of tiers ?? []) add('label', `folded ${role}`, line)
+  add('label', 'Add worker', addWorkerRect(layout, scene.workers))
+  if (!tiers && !workerMasters) add('label', 'Control plane', layout.controlLabel)
+  if (!tiers && !rows?.isSlim) add('label', 'Traffic', trafficLabelRect(layout))
+  const podIndex = podIndexOf(given)
+  for (const [id, { rect }] of disksOf(given, layout, podIndex)) add('disk', id, rect)
+  const { locations } = new CellAllocator().arrange(podIndex, layout, scene.masters)
+  for (const { cells } of locations.values())
+    for (const { id, rect, pods } of cells) boxes.push({ type: 'pod', id, rect, pods })
+  return { ...given, layout, boxes }
+}
