@@ -186,7 +186,7 @@ export class Laptop {
     onFrame({ type: 'open' })
     const commands = this.#lab.actions.terminalCommands
     const request = { name: query?.shell ?? '', resumes: query?.resume === 'true', commands }
-    const terminal = this.#shells.open(request, onFrame)
+    const terminal = this.#shells.open({ ...request, directory: query?.directory }, onFrame)
     return {
       send: (input) => {
         if (input.type === 'bytes') this.#hiddenReason = input.hiddenReason

@@ -31,6 +31,8 @@ export interface TerminalRequest {
   readonly name: string
   /** Whether it takes the directory and exported variables of the shell that was typed into last. */
   readonly resumes: boolean
+  /** Where it starts instead, from the home directory. Ignored unless it exists. */
+  readonly directory?: string | undefined
   /** The list to which the shell appends the commands that it runs. */
   readonly commands: TerminalCommand[]
 }
@@ -85,26 +87,35 @@ export class Shells {
   }
 
   /** Opens an interactive shell on a terminal. */
-  open({ name, resumes, commands }: TerminalRequest, onFrame: OnFrame): Connection {
+  open({ name, resumes, directory, commands }: TerminalRequest, onFrame: OnFrame): Connection {
     const outputs = new OutputBatcher(this.#env, onFrame)
     const options = this.#options('xterm-256color')
-    const shell = openTerminalShell(resumes ? this.#resumed(options) : options, {
-      log: terminalLog(commands, () => this.#env.clock.monotonic()),
-      show: (bytes) => outputs.write(1, bytes),
-      onMode: (isRaw) => {
-        outputs.flush()
-        onFrame({ type: 'mode', isRaw })
+    const { computer, user, variables } = this.#login
+    const start = directory && `${variables.HOME}/${directory}`
+    const moved = start &&
+      options.files.list(start).ok && { files: computer.files.for(user, start) }
+    const inherited = resumes ? this.#resumed(options) : options
+    const shell = openTerminalShell(
+      { ...inherited, ...moved },
+      {
+        log: terminalLog(commands, () => this.#env.clock.monotonic()),
+        show: (bytes) => outputs.write(1, bytes),
+        onMode: (isRaw) => {
+          outputs.flush()
+          onFrame({ type: 'mode', isRaw })
+        },
+        onEdit: (frame) => {
+          outputs.flush()
+          onFrame(frame)
+        },
+        onEnd: (code) => {
+          if (this.#terminals.get(name) === shell) this.#terminals.delete(name)
+          outputs.flush()
+          onFrame(exitFrame(code))
+        },
       },
-      onEdit: (frame) => {
-        outputs.flush()
-        onFrame(frame)
-      },
-      onEnd: (code) => {
-        if (this.#terminals.get(name) === shell) this.#terminals.delete(name)
-        outputs.flush()
-        onFrame(exitFrame(code))
-      },
-    })
+    )
+    if (moved) this.#lastUsed = shell
     if (name !== '') this.#terminals.set(name, shell)
     return {
       send: (input) => {

@@ -12,6 +12,8 @@ import { hiddenReasonName, spoilersOf } from '../../session/teaching/spoilers'
 import type { ShellContainer } from './shell-state'
 
 interface ShellCallbacks {
+  /** In a workshop, whether the shell starts where the last one is, whichever page is open. */
+  readonly keepsDirectory?: boolean
   write(bytes: Uint8Array): void
   /**
    * Called when the program switches between raw mode, which takes each key as typed, and line
@@ -48,11 +50,11 @@ function resumeQuery(session: Session): ApiRequest['query'] {
 function requestFor(
   session: Session,
   target: ShellContainer | undefined,
-  shell: string,
+  own: ApiRequest['query'],
 ): ApiRequest {
   const query = { stdin: 'true', stdout: 'true', tty: 'true' }
   if (!target)
-    return { method: 'POST', path: shellPath, query: { ...query, shell, ...resumeQuery(session) } }
+    return { method: 'POST', path: shellPath, query: { ...query, ...own, ...resumeQuery(session) } }
   const { namespace, name } = splitKey(target.pod)
   return {
     method: 'POST',
@@ -84,7 +86,8 @@ export class ShellConnection {
     shellCount += 1
     const shell = `shell-${shellCount}`
     this.#shell = target ?? { shell }
-    const request = requestFor(session, target, shell)
+    const directory = !callbacks.keepsDirectory && workshopProgressOf(session.page)?.startDirectory
+    const request = requestFor(session, target, { shell, ...(directory && { directory }) })
     this.#connection = session.engine.transport.connect(request, (frame) =>
       this.#handleFrame(frame),
     )

@@ -8,6 +8,10 @@ import { shellStore } from './shell-state'
 export interface ShellKeyboard {
   /** Whether the shell is starting or at its prompt, so that it runs no command. */
   readonly isIdle: boolean
+  /** Whether the user's own shell shows its main prompt, with nothing typed after it. */
+  readonly isAtEmptyPrompt: boolean
+  /** Called whenever the screen has caught up with the output and the user's keys. */
+  onDrawn?: () => void
   readonly hasEnded: boolean
   /** At a prompt, whether that is the prompt of a pod or a node. */
   readonly isRemote: boolean
@@ -17,7 +21,7 @@ export interface ShellKeyboard {
   /** Replaces what the user has typed with `line`, and presses Enter. */
   typeLine(line: string): void
   /** Puts `line` on the prompt for editing. What the user types first replaces `placeholder`. */
-  offerLine(line: string, placeholder: string): void
+  offerLine(line: string, placeholder?: string): void
   focus(): void
   /** Presses Ctrl+C. */
   interrupt(): void

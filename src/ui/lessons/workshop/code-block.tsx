@@ -11,10 +11,11 @@ import { workshopStore } from '../../session/teaching/open-workshop'
 import { notify } from '../../session/view/ui-state'
 import { BrowserLink } from '../browser-link'
 import { InlineCode, Listing } from '../lesson-text'
+import { NameChoices } from './name-choices'
 import { presentOf, readingStore, useReading } from './reading'
 import { SaveAs } from './save-as'
 import { standInsOf } from './stand-ins'
-import { commandKey, oneLine, runCommand, typingStore } from './typing'
+import { commandKey, isEditedAtPrompt, runCommand, typingStore } from './typing'
 
 /** A block with Run for each command, or with Save as if it is a file. */
 export function CodeBlock({ block }: { readonly block: Block }) {
@@ -80,9 +81,8 @@ function Sample({ text, isMuted }: { readonly text: string; readonly isMuted?: b
 
 function CommandRow({ command }: { readonly command: Command }) {
   const { text, placeholders } = command
-  // The prompt holds one line, so a longer command is edited here.
   const [edited, setEdited] = useState(
-    placeholders.length > 0 && oneLine(text).includes('\n') ? text : undefined,
+    placeholders.length > 0 && !isEditedAtPrompt(command) ? text : undefined,
   )
   return (
     <div data-testid="workshop-command">
@@ -102,6 +102,7 @@ function CommandRow({ command }: { readonly command: Command }) {
         <RunButton command={command} edited={edited} />
       </div>
       {edited !== undefined && <Warning>Replace {placeholders.join(', ')} first.</Warning>}
+      {edited && <NameChoices command={command} text={edited} onFill={setEdited} />}
       <CommandNotes command={command} />
     </div>
   )
@@ -165,15 +166,26 @@ function RunButton({
   )
 }
 
-/** Why the command won't work, and the choice while it waits for a busy terminal. */
+/** Why the command won't work, the names that fit, and the choice while it waits for a busy terminal. */
 function CommandNotes({ command }: { readonly command: Command }) {
   const gap = readingStore.use(({ gaps }) => gaps.get(command))
   const choose = typingStore.use((state) =>
     state.queued[0] === command ? state.choose : undefined,
   )
   const isElsewhere = typingStore.use((state) => choose && state.isElsewhere)
+  const { run } = useReading()
+  const line = typingStore.use(({ offered }) => offered?.command === command && offered.line)
   return (
     <>
+      {line && (
+        <span ref={reveal} className="block">
+          <NameChoices
+            command={command}
+            text={line}
+            onFill={(text) => runCommand(presentOf(run), command, text)}
+          />
+        </span>
+      )}
       {gap && (
         <Warning>
           {gap} <ManualLink topic="limits" />

@@ -2,11 +2,10 @@
 
 import { joinPath } from '../../../std/go-path'
 import { ShellConnection } from '../../commands/shell/shell-connection'
-import { shellStore } from '../../commands/shell/shell-state'
 import { syncedTabContents } from '../../commands/shell/synced-tab-contents'
 import type { Session } from '../../session/owners/session'
 import { notify } from '../../session/view/ui-state'
-import { directoryOf } from './typing'
+import { isDirectoryPending } from './page-directory'
 
 const homePrefix = /^(~|\/root|\/home\/user)(\/|$)/
 
@@ -57,7 +56,7 @@ export async function resolveName(
   name: string,
   pageDirectory: string,
 ): Promise<string> {
-  const isPending = directoryOf(session).pendingTabs.has(shellStore(session).getState().current)
+  const isPending = isDirectoryPending(session)
   const directory = /^[~/]/.test(name)
     ? ''
     : isPending
@@ -72,6 +71,7 @@ function askForDirectory(session: Session): Promise<string> {
     const decoder = new TextDecoder()
     let output = ''
     const shell = new ShellConnection(session, undefined, {
+      keepsDirectory: true,
       write(bytes) {
         output += decoder.decode(bytes, { stream: true })
       },

@@ -1,9 +1,10 @@
 // Gets the cluster ready for the page that the user reads: its files, its scripts and its directory.
 
 import type { LabChannel } from '../../../lab/lab'
-import type { WorkingDirectory } from '../../../workshops/format/working-directory'
-import type { Workshop } from '../../../workshops/format/workshop'
-import { install, prepareDirectory } from '../../../workshops/play/install'
+import { parentOf } from '../../../transfer/app/paths'
+import type { ParsedPage } from '../../../workshops/format/parse-page'
+import { commandsOf, type Workshop } from '../../../workshops/format/workshop'
+import { homePath, install, prepareDirectory } from '../../../workshops/play/install'
 import type { StartedLine } from '../../../workshops/play/lines'
 import { foregroundLine, scriptLine, startScript } from '../../../workshops/play/scripts'
 import { small } from '../../base/window-width'
@@ -13,8 +14,9 @@ import { perRun, perSession, runStore } from '../../session/owners/stores'
 import { flushRun } from '../../session/runs/persist-run'
 import { updateWorkshopProgress, workshopStore } from '../../session/teaching/open-workshop'
 import { setExercise, spoilersOf } from '../../session/teaching/spoilers'
+import { changeDirectory } from './page-directory'
 import { deleteReplacedFiles } from './stored-files'
-import { changeDirectory, enqueue, selectShell, typeUnasked } from './typing'
+import { enqueue, selectShell, typeUnasked } from './typing'
 import { markPrepared, updateFiles } from './update-files'
 
 /** How much of a script's time is skipped. After that, it goes on beside the user. */
@@ -30,12 +32,8 @@ const latestOf = perSession<{ page?: number; id?: string | undefined }>(() => ({
 
 const firstSessionOf = perRun((run) => run.present)
 
-/** `directory` is undefined if the page has no code. Runs after what the user has already queued. */
-export function preparePage(
-  session: Session,
-  page: number,
-  directory: WorkingDirectory | undefined,
-): void {
+/** `parsed` is undefined if the page has no code. Runs after what the user has already queued. */
+export function preparePage(session: Session, page: number, parsed: ParsedPage | undefined): void {
   const { run } = session.page
   const { workshop, progress } = workshopStore(run).getState()
   const { page: before, id } = latestOf(session)
@@ -63,12 +61,17 @@ export function preparePage(
       await runScripts(run, workshop, page)
     if (isNew && spoilersOf(run.page).isExercise) setExercise(run.page, await timeOf(lab))
     await run.page.editor.freeTabNames()
-    if (before === undefined && !small.matches()) selectShell(session)
-    // After a reload, the first shell resumes the directory of the last one.
-    const target = directory ?? (isNew && { directory: '', links: new Map() })
-    const command =
-      (isNew || before !== undefined) && target && (await prepareDirectory(lab, workshop, target))
-    if (command) await changeDirectory(session, command)
+    const target = parsed ?? { directory: parentOf(workshop.pages[page]!.path), links: new Map() }
+    const commands = commandsOf([...(parsed?.blocks.values() ?? [])])
+    const hasOwnCd = commands.some(({ text }) => /(^|[;&] *)cd /m.test(text))
+    // After a reload, the rest of such a page needs the directory to which its `cd` has led.
+    const resumes = hasOwnCd && !isNew && before === undefined && !progress?.startDirectory
+    const command = !resumes && (await prepareDirectory(lab, workshop, target))
+    if (command)
+      changeDirectory(session, { path: homePath(workshop, target.directory), command, hasOwnCd })
+    // The user may have turned the page already, and the first shell belongs in that page's directory.
+    if (before === undefined && !small.matches())
+      void enqueue(session, async () => void selectShell(session))
   }).then(() => preparationStore(run).setState({ isBusy: false }))
 }
 

@@ -1,4 +1,5 @@
 // Types a workshop's commands into the terminal, one after the other.
+
 import { firstWord } from '../../../workshops/format/commands'
 import { opensShell } from '../../../workshops/format/needs'
 import type { Command } from '../../../workshops/format/workshop'
@@ -14,6 +15,7 @@ import { updateWorkshopProgress, workshopProgressOf } from '../../session/teachi
 import { raisePanel } from '../../session/view/panel-order'
 import { notify } from '../../session/view/ui-state'
 import { requestPersistence } from '../progress'
+import { enterDirectory } from './page-directory'
 
 /** Most commands end sooner, so that the next one simply follows. */
 const BUSY_AFTER_MS = 1_200
@@ -29,13 +31,13 @@ interface TypingState {
   readonly choose?: ((choice: BusyChoice) => void) | undefined
   /** Whether it waits because the terminal is in a pod or on a node, which may lack its program. */
   readonly isElsewhere?: boolean
+  /** The command that was last put on the prompt for editing, with the names that were chosen so far. */
+  readonly offered?: { readonly command: Command; readonly line: string } | undefined
 }
 
 export const typingStore = sessionStore<TypingState>(() => ({ queued: [] }))
 
 const queueOf = perSession(() => ({ last: Promise.resolve() }))
-/** The `cd` to the page's directory, and the shells that were too busy to get it yet. */
-export const directoryOf = perSession(() => ({ command: '', pendingTabs: new Set<number>() }))
 
 export function enqueue(session: Session, job: () => Promise<void>): Promise<void> {
   const queue = queueOf(session)
@@ -55,10 +57,7 @@ export function selectShell(session: Session, isNew = false): number {
   const { tabs, current, showWithoutFocus, selectWithoutShowing } = shellStore(session).getState()
   const select = small.matches() ? selectWithoutShowing : showWithoutFocus
   const hasEnded = shellKeyboardsStore(session).getState()[current]?.hasEnded
-  const tab = select(isNew || hasEnded || tabs.length === 0 ? undefined : current)
-  const { pendingTabs } = directoryOf(session)
-  if (pendingTabs.has(current)) pendingTabs.add(tab)
-  return tab
+  return select(isNew || hasEnded || tabs.length === 0 ? undefined : current)
 }
 
 async function keyboardOf(session: Session, tab: number): Promise<ShellKeyboard> {
@@ -74,27 +73,6 @@ async function typeCommand(keyboard: ShellKeyboard, text: string): Promise<void>
     if (!(await keyboard.waitForPrompt())) return
     keyboard.typeLine(line)
   }
-}
-
-async function enterDirectory(session: Session, tab: number): Promise<ShellKeyboard> {
-  const keyboard = await keyboardOf(session, tab)
-  const { command, pendingTabs } = directoryOf(session)
-  if (keyboard.isIdle && !keyboard.isRemote && pendingTabs.delete(tab)) {
-    await typeCommand(keyboard, command)
-    await keyboard.waitForPrompt()
-  }
-  return keyboard
-}
-
-/** Types `cd` into the current shell, and into each other one before its next command. */
-export async function changeDirectory(session: Session, command: string): Promise<void> {
-  const { tabs, current } = shellStore(session).getState()
-  const tab = tabs.length > 0 ? current : selectShell(session)
-  Object.assign(directoryOf(session), {
-    command,
-    pendingTabs: new Set([tab, ...tabs.map(({ id }) => id)]),
-  })
-  if (shellStore(session).getState().isOpen) await enterDirectory(session, tab)
 }
 
 /** Types a foreground script, in a new shell unless the current one is free. */
@@ -117,28 +95,37 @@ export function runCommand(session: Session, command: Command, edited?: string):
   void enqueue(session, async () => {
     const tab = isQueued() ? await findFreeShell(session, command) : undefined
     if (tab === undefined || !isQueued()) return
-    const keyboard = await enterDirectory(session, tab)
+    const keyboard = await keyboardOf(session, tab)
+    enterDirectory(session, tab)
+    await keyboard.waitForPrompt()
     const { lastId } = await readLines(session.engine.lab)
-    const [placeholder] = edited === undefined ? command.placeholders : []
+    const text = edited ?? command.text
+    const line = isEditedAtPrompt(command) ? oneLine(text) : undefined
+    const placeholder = command.placeholders.find((one) => text.includes(one))
     const progress = workshopProgressOf(session.page)!
     updateWorkshopProgress(session.page.run, {
       typedAfter: { ...progress.typedAfter, [commandKey(progress.page, command)]: lastId },
     })
-    if (placeholder) keyboard.offerLine(oneLine(command.text), placeholder)
-    else await typeCommand(keyboard, edited ?? command.text)
+    if (line) keyboard.offerLine(line, placeholder)
+    else await typeCommand(keyboard, text)
     const hasLostFocus = document.activeElement === document.body && !small.matches()
     if (hasLostFocus || opensShell(command.text) || readsKeys.test(command.text)) keyboard.focus()
     store.setState(({ queued }) => ({
-      queued: placeholder ? [] : queued.filter((other) => other !== command),
+      offered: line ? { command, line } : undefined,
+      queued: line ? [] : queued.filter((other) => other !== command),
     }))
   })
 }
+
+/** The prompt holds one line, so a longer command is edited in the text. */
+export const isEditedAtPrompt = ({ text, placeholders }: Command): boolean =>
+  placeholders.length > 0 && !oneLine(text).includes('\n')
 
 /** A line may have several inline commands. */
 export const commandKey = (page: number, { line, text }: Command): string =>
   `${page}:${line}:${text.length}`
 
-export const oneLine = (text: string): string => text.replace(/ *\\\n\s*/g, ' ')
+const oneLine = (text: string): string => text.replace(/ *\\\n\s*/g, ' ')
 
 /** Resolves to the tab of a shell at its prompt. Undefined if the user cancels. */
 async function findFreeShell(session: Session, command: Command): Promise<number | undefined> {

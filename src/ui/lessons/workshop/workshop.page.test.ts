@@ -9,6 +9,7 @@ import { consentStateOf } from '../../session/downloads/consent-state'
 import { lockManager } from '../../session/runs/locks'
 import { store } from '../../session/runs/storage'
 import { deleteUnlockedRuns } from '../../session/runs/tab-run'
+import { startWorkshop } from './start'
 import stored from './testdata/stored.json'
 
 const spec = { masters: 1, workers: 0 }
@@ -45,11 +46,15 @@ it('runs the example, and continues it after a reload and after an exit', async 
   await prints(page, 'deploy $ kubectl delete pod <pod-name>')
   await page.press('other')
   await prints(page, 'kubectl delete pod other')
+  const name = page.pods()[0]!.dataset.name!
+  await press(page, name)
+  await prints(page, `deploy $ kubectl delete pod ${name}`)
 
   await press(page, 'Next: Change the site')
   await press(page, 'Save as')
   await press(page, 'Open in editor')
   await page.write(configMap)
+  await page.click(page.role('tab', /Workshop/))
   await press(page, 'Save as')
   expect(page.text('workshop')).toContain('~/example/change/settings.yaml already exists')
 
@@ -79,6 +84,47 @@ it('runs the example, and continues it after a reload and after an exit', async 
   await page.shows(() => page.get('workshop', { page: '3' }))
   await page.untilReady('web-', 2)
   await page.shows(() => page.within('workshop').role('img', 'Succeeded'))
+})
+
+it("keeps the terminal in the page's directory, and disturbs no line", async () => {
+  const page = await renderPage({ spec })
+  const pages = {
+    1: `# One${fence('ls')}`,
+    '2é': `# Two${fence('ls')}`,
+    3: `# Three${fence('cd /etc')}`,
+  }
+  const files = Object.entries(pages).map(
+    ([name, text]) => [`${name}/README.md`, new TextEncoder().encode(text)] as const,
+  )
+  void startWorkshop(page.owner, { ...stored.workshop, files: new Map(files) }, {})
+  await page.shows(() => page.get('terminal-screen'))
+  const isAt = (end: string) => prints(page, `${end} $`)
+  const addShell = () => page.click(page.role('button', 'New shell'))
+  await isAt('/1')
+  await addShell()
+  await isAt('/1')
+  const input = document.activeElement as HTMLElement
+  await page.press('cat <<END')
+  await press(page, 'Next: Two')
+  await page.advance('1s')
+  await page.press('{Enter}', input)
+  await page.advance('1s')
+  expect(page.text('terminal-screen')).not.toContain('cd ')
+  await page.press('END{Enter}', input)
+  await isAt('/2é')
+  await page.press('cd /tmp{Enter}', input)
+  await isAt('/tmp')
+  await addShell()
+  await isAt('/2é')
+
+  await page.click('terminal-toggle')
+  await press(page, 'Next: Three')
+  await page.click('terminal-toggle')
+  await isAt('/3')
+  await press(page, 'Run: cd /etc')
+  await isAt('/etc')
+  await page.reload()
+  await isAt('/etc')
 })
 
 it("runs a scenario's scripts once, checks its steps, and keeps the user's tab", async () => {

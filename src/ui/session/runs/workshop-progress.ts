@@ -13,7 +13,9 @@ export interface WorkshopProgress {
   readonly earlierTabs: readonly string[]
   readonly page: number
   readonly scrollTop?: number
-  /** The virtual time at which the `files` were copied, each page's scripts began, and each changed file was updated or kept. */
+  /** Where a new shell starts, from the home directory. If undefined, it is where the last one was. */
+  readonly startDirectory?: string | undefined
+  /** In virtual time, when the `files` were copied, a page's scripts began, and a changed file was updated or kept. */
   readonly preparedAt: { readonly [part: string]: number }
   /** For each file that a later version changed, the checksums that it has if it is unedited. */
   readonly earlierChecksums?: { readonly [location: string]: readonly string[] } | undefined
