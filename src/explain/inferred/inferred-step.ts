@@ -105,7 +105,7 @@ export function referenceTo(object: KubeObject): StepObject {
   return stepObject(object.kind ?? '', object)
 }
 
-/** Returns an object's kind and name: `pod web-…-x2x9k`. */
+/** Returns an object's kind and name: `pod web…x2x9k`. */
 export function labelFor(object: KubeObject): string {
   return labelOf(referenceTo(object))
 }

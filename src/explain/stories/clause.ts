@@ -6,7 +6,7 @@ export interface Clause {
   readonly kind: string
   /** The names of those things in this step. */
   readonly subjects: readonly string[]
-  /** The clause for this step alone, in the past tense: `created pod web-…-x2x9k`. */
+  /** The clause for this step alone, in the past tense: `created pod web…x2x9k`. */
   readonly text: string
   /** The actor's machine, if the sentence names it. */
   readonly machine?: string | undefined

@@ -99,7 +99,7 @@ function servedSentence(
   return `etcd stored the request to ${requestOf(step, write)}, and committed revision ${write.revision} with ${majority}.`
 }
 
-/** Returns what a write requested: `update the status of pod web-…-x2x9k`. */
+/** Returns what a write requested: `update the status of pod web…x2x9k`. */
 function requestOf({ verb, object }: CauseStep, { subresource }: Write): string {
   const label = labelOf(object as StepObject)
   if (subresource === 'scale') return `scale ${label}`

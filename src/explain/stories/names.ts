@@ -1,14 +1,9 @@
 // How a story's sentences name objects.
+import { shortenPodNames } from '../../lab/explanations/pod-names'
 import type { StepObject } from '../../sim/causes'
 import { shortenMiddle } from '../../std/shorten-middle'
 
-/** A ReplicaSet's pod-template-hash in the name of one of its pods, followed by the pod's suffix. */
-const templateHash = /-[4-9bcdf]{7,10}(-[a-z0-9]{5})\b/g
-
-/** Replaces the ReplicaSet's hash in a text's pod names with an ellipsis, as a narrow cell does. */
-export function shortenPodNames(text: string): string {
-  return text.replace(templateHash, '-…$1')
-}
+export { shortenPodNames }
 
 /** Cuts the claim's uid in the names of provisioned volumes to its first four digits. */
 export function shortenVolumeNames(text: string): string {
@@ -23,7 +18,7 @@ function nounOf(kind: string): string {
   return kind === 'Pod' || kind === 'Node' ? kind.toLowerCase() : kind
 }
 
-/** Returns an object's kind and name: `pod web-…-x2x9k`, `Deployment web`. */
+/** Returns an object's kind and name: `pod web…x2x9k`, `Deployment web`. */
 export function labelOf(object: StepObject): string {
   return `${nounOf(object.kind)} ${displayName(object)}`
 }

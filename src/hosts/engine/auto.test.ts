@@ -47,7 +47,7 @@ class Watched {
     this.engine.subscribe(({ auto: { beat, wait } = {}, time }) => {
       if (beat && beat !== this.beats.at(-1)?.beat) {
         this.beats.push({ beat, time })
-        this.shown.push(`${beat.actor} ${beat.text}`.replace(/(worker|master)-\d|-…-\w+/g, '…'))
+        this.shown.push(`${beat.actor} ${beat.text}`.replace(/(worker|master)-\d|…\w+/g, '…'))
       }
       if (wait?.from !== undefined && wait.from !== skipFrom) this.shown.push(`skip ${wait.type}`)
       skipFrom = wait?.from

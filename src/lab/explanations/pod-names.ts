@@ -11,6 +11,12 @@ export function workloadNameOf(pod: Pod): string {
   return hash && name.endsWith(`-${hash}`) ? name.slice(0, -hash.length - 1) : name
 }
 
+/** A ReplicaSet's pod-template-hash in the name of one of its pods, before the pod's suffix. */
+const templateHash = /-[4-9bcdf]{6,10}-(?=[a-z0-9]{5}\b)/g
+
+/** Gives each pod in a text its one short name, which omits a ReplicaSet's hash: `web…x2x9k`. */
+export const shortenPodNames = (text: string): string => text.replace(templateHash, '…')
+
 interface Template {
   readonly spec?: { readonly containers?: readonly { readonly image?: string }[] }
 }

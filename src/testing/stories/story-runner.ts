@@ -10,7 +10,7 @@ import { examples } from '../../ui/editor/examples'
 import { type Scenario, scenario } from '../scenario/scenario'
 
 /** The generated part of a name, in the alphabet of Kubernetes' `rand.String`. */
-const generatedSuffix = /(?<=[a-z0-9…]-)(?:[4-9bcdf]{7,10}|[2-9bcdfghj-np-tv-xz]{5})\b/g
+const generatedSuffix = /(?<=[a-z0-9]-|[a-z0-9]…)(?:[4-9bcdf]{7,10}|[2-9bcdfghj-np-tv-xz]{5})\b/g
 
 /** Performs inputs on a settled cluster, and writes down what Follow and Why answer. */
 export class StoryRunner {

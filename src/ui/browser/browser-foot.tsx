@@ -1,8 +1,12 @@
+import { Copy } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { splitKey } from '../../api/object'
+import { shortenPodNames } from '../../lab/explanations/pod-names'
 import type { BrowserState, PageLoad, Responder } from '../../lab/traffic/browser'
 import { pageResourcesMax } from '../../lab/traffic/web-page'
+import { IconButton } from '../base/controls/icon-button'
 import { goTo } from '../commands/go-to'
+import { copyName } from '../marks/copy-name'
 import { Spotlight } from '../marks/spotlight'
 import { useSession } from '../session/owners/contexts'
 import { useLab, useObject } from '../session/sources/hooks'
@@ -11,7 +15,7 @@ import { countMarks, hasFailed, loadMarks } from './load-marks'
 
 /** A shorter load shows no “Loading…”, which would flicker once a second. */
 const SLOW_LOAD_MS = 400
-const SHOWN_MARKS_MIN = 7
+const SHOWN_MARKS_MIN = 5
 const MARK_WIDTH = 17
 
 interface Props {
@@ -23,6 +27,8 @@ interface Props {
 /** The status of the latest load, the pod that responded, and a strip of the last loads. */
 export function BrowserFoot({ browser: { loads, isLoading, keepsReloading }, isExplained }: Props) {
   const load = loads.at(-1)
+  const { page } = useSession()
+  const pod = load?.responder?.pod
   const isPaused = useLab((state) => state?.activity === 'paused', [])
   const isSlow = useIsSlow(isLoading, load?.id)
   const cause = isExplained && typeof load?.status === 'number' && load.cause
@@ -52,6 +58,14 @@ export function BrowserFoot({ browser: { loads, isLoading, keepsReloading }, isE
             </>
           )}
         </p>
+        {isExplained && pod && (
+          <IconButton
+            icon={Copy}
+            label="Copy pod name"
+            className="-mx-2 border-transparent"
+            onClick={() => copyName(page, splitKey(pod).name)}
+          />
+        )}
         {isExplained && loads.length > 1 && <LoadStrip loads={loads} />}
       </div>
       {isExplained && <StripLegend loads={loads} />}
@@ -69,13 +83,11 @@ function useIsSlow(isLoading: boolean, lastId = 0): boolean {
   return isLoading && slowAfterId === lastId
 }
 
-function FromPod({ pod: key, node, workload }: Responder) {
+function FromPod({ pod: key, node }: Responder) {
   const { page, cluster } = useSession()
   const exists = useObject(cluster.pods, key) !== undefined
   const { name } = splitKey(key)
   const subject = { kind: 'pod', key } as const
-  // The stage shows a generated name in the same way.
-  const shortName = name.slice(workload.length).replace(/^-\w{6,}-/, ' ')
   return (
     <>
       {' from '}
@@ -87,7 +99,7 @@ function FromPod({ pod: key, node, workload }: Responder) {
         disabled={!exists}
         onClick={() => goTo(page, subject)}
       >
-        {name.startsWith(workload) ? workload + shortName : name}
+        {shortenPodNames(name)}
       </button>
       {node && ` on ${node}`}
       <Spotlight subjects={[subject]} width={3} line="dashed" />

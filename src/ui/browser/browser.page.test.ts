@@ -12,7 +12,9 @@ it('names no pod and no cause while explanations are hidden', async () => {
     return page.text('browser')
   }
   await page.command({ type: 'typeLine', session: 'test', line })
-  expect(await open('worker-1:30080', '200')).toContain('from web')
+  expect(await open('worker-1:30080', '200')).toMatch(/from web…\w{5} on/)
+  await page.click(page.role('button', 'Copy pod name'))
+  await page.shows(() => expect(page.text('notice')).toContain(page.pods()[0]!.dataset.name))
   expect(await open('web', 'ERR_NAME')).toContain('only inside the cluster')
   setExercise(page.session.page, 0)
   expect(await open('worker-1:30080', '200')).not.toContain('from web')

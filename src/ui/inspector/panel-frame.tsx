@@ -1,6 +1,9 @@
+import { Copy } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { Tab, TabList, TabPanel, Tabs } from 'react-aria-components/Tabs'
+import { IconButton } from '../base/controls/icon-button'
 import { definitionOf, nounOf } from '../kinds/definitions'
+import { copyName } from '../marks/copy-name'
 import { Explanation } from '../marks/explanation'
 import { type NeedsCapability, supported } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
@@ -46,12 +49,24 @@ export function PanelFrame({ kind, name, subtitle, banner, tabs: all }: Props) {
       className="flex min-h-0 flex-1 flex-col"
     >
       <header className="px-4 pt-2.5">
-        <h2>
-          <span className="block h-7 truncate pr-24 text-[13px] leading-7 text-muted">{kind} </span>
-          <span className="block text-[15px] leading-snug font-semibold wrap-anywhere">
-            <Breakable text={name} />
-          </span>
-        </h2>
+        <div className="flex items-end gap-1">
+          <h2 className="min-w-0 flex-1">
+            <span className="block h-7 truncate pr-24 text-[13px] leading-7 text-muted">
+              {kind}{' '}
+            </span>
+            <span className="block text-[15px] leading-snug font-semibold wrap-anywhere">
+              <Breakable text={name} />
+            </span>
+          </h2>
+          {selection?.kind === 'pod' && (
+            <IconButton
+              icon={Copy}
+              label="Copy name"
+              className="-mb-2"
+              onClick={() => copyName(session.page, name)}
+            />
+          )}
+        </div>
         <p className="mt-0.5 text-[13px] wrap-anywhere text-muted">{subtitle}</p>
         {banner}
         <TabList

@@ -39,7 +39,7 @@ export const CELL_METRICS: { readonly [size in CellSize]: CellMetrics } = {
 export const STATUS_FONT = { size: 12, weight: 500 }
 /** The extra width in pixels that a countdown ring needs compared with a plain icon. */
 const RING_WIDTH = 6
-const RESTARTS_WIDTH = 32
+export const RESTARTS_WIDTH = 32
 
 interface CellExtras {
   readonly ring: boolean
@@ -59,8 +59,6 @@ export function availableNameWidth(
 
 interface NameParts {
   readonly head: string
-  /** The part that is cut first, such as a ReplicaSet's hash. */
-  readonly middle?: string
   /** The suffix that distinguishes the pods of one owner. */
   readonly tail: string
 }
@@ -85,18 +83,12 @@ export function textWidth(text: string, { size, weight, spacing }: NameMetrics):
 }
 
 /**
- * The one rule for cutting a pod's name. A name that doesn't fit into `maxWidth` pixels becomes as
+ * The one rule for cutting a pod's short name. A name that doesn't fit into `maxWidth` pixels becomes as
  * much of the workload's name as fits, an ellipsis and the whole suffix: `storefront…x2x9k`.
  */
-export function fitName(
-  { head, middle = '', tail }: NameParts,
-  maxWidth: number,
-  metrics: NameMetrics,
-): string {
-  // Suffixes are measured alike, so that all pods of a ReplicaSet are either whole or cut.
-  const whole = head + middle + (middle ? tail.replace(/\w/g, 'w') : tail)
-  if (textWidth(whole, metrics) <= maxWidth) return head + middle + tail
-  const end = `…${tail.replace(/^-/, '')}`
+export function fitName({ head, tail }: NameParts, maxWidth: number, metrics: NameMetrics): string {
+  if (textWidth(head + tail, metrics) <= maxWidth) return head + tail
+  const end = `…${tail.replace(/^[-…]/, '')}`
   const rest = maxWidth - textWidth(end, metrics)
   let length = head.length
   while (length > 0 && textWidth(head.slice(0, length), metrics) > rest) length -= 1

@@ -4,6 +4,7 @@ import type { MouseEvent } from 'react'
 import { Button } from '../base/controls/button'
 import { CloseButton } from '../base/controls/close-button'
 import { Unbroken } from '../base/controls/unbroken'
+import { withShortPodNames } from '../kinds/pod/names'
 import { byUrgency, type Message, offersStore } from '../session/view/offer'
 
 const SIGNS = {
@@ -32,12 +33,12 @@ export function MessageText({ message: { id, tone, text, detail } }: Props) {
   return (
     <span data-testid={id} data-tone={tone}>
       <b className="font-semibold">
-        <Unbroken text={text} />
+        <Unbroken text={withShortPodNames(text)} />
       </b>
       {detail && (
         <span className="text-muted">
           {' '}
-          <Unbroken text={detail} />
+          <Unbroken text={withShortPodNames(detail)} />
         </span>
       )}
     </span>

@@ -1,7 +1,9 @@
 // The stage marks a failure where it begins.
+
 import { expect, it } from 'vitest'
 import { demoManifest } from '../../lessons/demo/manifest'
 import { renderPage, type TestPage } from '../../testing/page/page'
+import oomManifest from '../editor/examples/topics/healing/06-oom.yaml?raw'
 
 async function type(page: TestPage, line: string, wait = '12s'): Promise<void> {
   await page.command({ type: 'typeLine', session: 'test', line })
@@ -91,4 +93,34 @@ it('names the zone of a managed worker that is alone in it, and offers its outag
   expect(worker?.querySelector('.machine-alerts')?.textContent).toBe('zone us-central1-a')
   await page.act(worker!, 'Power off zone us-central1-a')
   expect(worker?.dataset.power).toBe('off')
+})
+
+it('draws only the failing one of three Services strongly', async () => {
+  const page = await openVisitedApp()
+  const weights = (name: string) =>
+    new Set(page.all('wire', { service: `default/${name}` }).map(({ dataset }) => dataset.focus))
+  expect(weights('welcome')).toEqual(new Set([undefined]))
+  await type(page, 'for n in a b; do kubectl run $n --image=nginx --port=80 --expose; done')
+  await type(page, 'kubectl set image pod/a a=nginx:no-such', '30s')
+  expect(['a', 'b'].map(weights)).toEqual([new Set(['lit']), new Set(['faint'])])
+})
+
+it("keeps a crowded pod's status and name, and shows memory where a pod was OOMKilled", async () => {
+  const page = await renderPage({ spec: { masters: 1, workers: 4 } })
+  const create =
+    'kubectl create deploy storefront --image=nginx:no-such --replicas=12 --dry-run=client -o yaml'
+  await page.apply(oomManifest)
+  await type(
+    page,
+    `${create} | kubectl set resources --local -f - --requests=cpu=200m -o yaml | kubectl apply -f -`,
+    '1m',
+  )
+  const [broken, killed] = [true, false].map((isBroken) =>
+    page.pods().find(({ dataset }) => dataset.name!.startsWith('storefront') === isBroken),
+  )
+  expect(broken!.textContent).toContain(
+    `…${broken!.dataset.name!.slice(-5)}${broken!.dataset.word}`,
+  )
+  const meters = page.within(page.machine(killed!.dataset.node!)).all('meter')
+  expect(meters[0]!.dataset.meter).toContain('memory')
 })

@@ -121,7 +121,7 @@ it('deletes a pod with × or the Delete key, but not within a text', async () =>
 
   await page.click(first)
   await page.press('{Delete}')
-  expect(page.text('narrator')).toContain(first.dataset.name)
+  expect(page.text('narrator')).toContain(`…${first.dataset.name!.slice(-5)}`)
   page.get('go-back-before')
   await page.click(second)
   await page.click(page.role('button', `Delete pod ${second.dataset.name}`))

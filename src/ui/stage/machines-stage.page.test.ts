@@ -116,6 +116,13 @@ describe('with three pods', () => {
     await page.advance('5s')
     expect(page.text('plane', { plane: 'control' })).toContain('No quorum')
     expect(heartbeats()).toEqual(['failing', 'stopped', 'failing'])
+    expect(page.has('quorum-sign')).toBe(false)
+
+    onTestFinished(() => direct(page.owner, 'lesson', undefined))
+    direct(page.owner, 'lesson', { focus: [{ type: 'objects', resource: 'svc', name: 'web' }] })
+    await page.wait()
+    expect(textOf(page.machine('master-1'))).toContain('No quorum')
+    expect(textOf(page.machine('worker-1'))).toContain('heartbeats fail')
   })
 
   it('the label filter reports an invalid selector, and counts the matching pods', async () => {

@@ -12,7 +12,7 @@ it.each([
   'Its 2 pods will be replaced in [4:52], or in [1 min 27 s].',
   '[OOMKilled], [CrashLoopBackOff] and [Pending] pods use [80%] of [2Gi].',
   'Set [spec.replicas], [nodeSelector] or [app=web], or pass [--force].',
-  'The [kubelet] and [kube-proxy] started [api-…-2bqfp] with [nginx:1.27].',
+  'The [kubelet] and [kube-proxy] started [api…2bqfp] with [nginx:1.27].',
   'You ran “[kubectl apply -f web.yaml]”.',
   '[kubectl scale deployment web --replicas=3]',
   '[kubectl] fails, but the site works',

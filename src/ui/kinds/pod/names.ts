@@ -1,28 +1,36 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import { imagesOf, shortImage, workloadNameOf } from '../../../lab/explanations/pod-names'
+import {
+  imagesOf,
+  shortenPodNames,
+  shortImage,
+  workloadNameOf,
+} from '../../../lab/explanations/pod-names'
 
 export { imagesOf, workloadNameOf }
 
 /** The length of the random suffix that the API server appends to `generateName`. */
 const SUFFIX_LENGTH = 5
 
-/**
- * Splits a pod's name into `web`, `-5d8f7c9b6` and `-x2x9k`. The tail distinguishes replicas. The
- * middle is empty unless the name has a ReplicaSet's hash.
- */
-export function nameParts(pod: Pod) {
-  const { name, generateName } = pod.metadata
-  const tail = /-[^-]{1,5}$/.exec(name)?.[0] ?? (generateName ? name.slice(-SUFFIX_LENGTH) : '')
-  const rest = name.slice(0, name.length - tail.length)
-  const workload = workloadNameOf(pod)
-  const head = rest.startsWith(`${workload}-`) ? workload : rest
-  return { head, middle: rest.slice(head.length), tail }
+export const shortPodName = (pod: Pod): string => shortenPodNames(pod.metadata.name)
+
+/** Shortens the pods' names in a sentence. Commands and quoted messages keep the whole name. */
+export const withShortPodNames = (text: string): string =>
+  text.replace(
+    /(“.*?”|".*?"|\bkubectl .*|\bpods?\/\S+)|[\w-]+/g,
+    (part, verbatim) => verbatim ?? shortenPodNames(part),
+  )
+
+/** Splits a pod's short name into `web` and `…x2x9k`, or `db` and `-0`. The tail distinguishes replicas. */
+export function nameParts(pod: Pod): { readonly head: string; readonly tail: string } {
+  const name = shortPodName(pod)
+  const tail = /[-…]\w{1,5}$/.exec(name)?.[0] ?? randomSuffix(pod) ?? ''
+  return { head: name.slice(0, name.length - tail.length), tail }
 }
 
-/** Returns a pod's name without its hash, such as `web…x2x9k`. */
-export function shortPodName(pod: Pod): string {
-  const { head, middle, tail } = nameParts(pod)
-  return middle ? `${head}…${tail.slice(1)}` : head + tail
+/** What a cell shows apart from the workload's name. Undefined for a chosen name, or an ordinal. */
+export function randomSuffix({ metadata: { name, generateName } }: Pod): string | undefined {
+  const suffix = name.slice(-SUFFIX_LENGTH)
+  return generateName && !suffix.includes('-') ? suffix : undefined
 }
 
 /**

@@ -271,14 +271,12 @@ describe('names', () => {
       spec: { containers: [] },
       status: {},
     })
-    expect(nameParts(owned('web-5d8f-x2x9k', 'web-5d8f', '5d8f'))).toEqual({
+    expect(nameParts(owned('web-5d8f7c9b6-x2x9k', 'web-5d8f7c9b6', '5d8f7c9b6'))).toEqual({
       head: 'web',
-      middle: '-5d8f',
-      tail: '-x2x9k',
+      tail: '…x2x9k',
     })
-    const plain = { middle: '' }
-    expect(nameParts(owned('db-0', 'db'))).toEqual({ ...plain, head: 'db', tail: '-0' })
-    expect(nameParts(pod({}))).toEqual({ ...plain, head: 'web', tail: '' })
+    expect(nameParts(owned('db-0', 'db'))).toEqual({ head: 'db', tail: '-0' })
+    expect(nameParts(pod({}))).toEqual({ head: 'web', tail: '' })
   })
 
   it("shortens a pod's images by dropping the registry", () => {

@@ -1,5 +1,6 @@
 import type { PropsWithChildren } from 'react'
 import type { MachineState } from '../../../lab/state'
+import { QuorumSign } from '../planes/quorum-sign'
 import { PowerButton } from './power-button'
 
 const LIGHTS: Record<string, string> = { on: 'bg-(--green)', off: 'border-[1.5px]' }
@@ -14,6 +15,7 @@ export function MachineHead({ machine, children }: PropsWithChildren<{ machine: 
         />
       )}
       <div className="machine-head fitting">{children}</div>
+      {machine.role !== 'worker' && <QuorumSign id={machine.id} />}
       <PowerButton machine={machine} />
     </div>
   )

@@ -30,7 +30,7 @@ import {
   WORKER_COMPONENTS,
   workerSlots,
 } from '../layout/component-slots'
-import { DEFAULT_TEXT_SIZE, gutterOf, SPACING } from '../layout/sizes'
+import { DEFAULT_TEXT_SIZE, gutterOf, NOTE_LINE, SPACING } from '../layout/sizes'
 import { useCapacity, WorkerMeters } from '../load/worker-meters'
 import { HeartbeatLabel } from '../planes/heartbeats'
 import { useStageContext } from '../stage-context'
@@ -134,7 +134,9 @@ function WorkerCardContent({ facts, detail }: CardProps) {
         </b>
         {!isPlain && badgeFits && badge}
         {!hasSlimWorkers && <Fault view={view} />}
-        {hasSlimWorkers && layout.rows && isOff && <b className="text-xs text-red">Off</b>}
+        {hasSlimWorkers && (layout.rows || layout.workerFoot < NOTE_LINE) && isOff && (
+          <b className="off-badge">Off</b>
+        )}
         {pressure && (
           <PressureBadge pressure={pressure} roomEm={(room - BADGE_SPACING) / DEFAULT_TEXT_SIZE} />
         )}

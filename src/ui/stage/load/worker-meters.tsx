@@ -5,6 +5,7 @@ import { viewsOf } from '../../kinds/cluster/views'
 import { useGap } from '../../kinds/cluster/visibility'
 import { noMetricsText, type Resource, usageText } from '../../kinds/load/usage'
 import { type Capacity, capacityOf } from '../../kinds/machine/capacity'
+import { wasOomKilled } from '../../kinds/pod/containers'
 import type { MachineFacts } from '../../marks/machine-hooks'
 import { ShareBar } from '../../marks/usage-bar'
 import { useCapability } from '../../session/capabilities'
@@ -29,7 +30,7 @@ const LABELS: { readonly [resource in Resource]: string } = { cpu: 'cpu', memory
 
 /**
  * The shares of a Node's CPU and memory that its pods request, and that are in use. A slim card,
- * or a single line, shows only the fuller resource.
+ * or a single line, shows only the fuller resource, or memory if one of its pods was OOMKilled.
  */
 export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
   const { id } = facts.machine
@@ -48,7 +49,12 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
   const cpuShare = Math.max(requested.cpu, used?.cpu ?? 0) / total.cpu
   const usedMemory = (used?.memory ?? 0) > total.memory * BUSY_MEMORY_SHARE ? used!.memory : 0
   const memoryShare = Math.max(requested.memory, usedMemory) / total.memory
-  const fuller = memoryShare > cpuShare ? 'memory' : 'cpu'
+  const { podsByNode } = viewsOf(useSession())
+  const hasOomKill = useDerived(
+    () => derive([podsByNode], () => podsByNode.get().get(id)?.some(wasOomKilled)),
+    [podsByNode, id],
+  )
+  const fuller = hasOomKill || memoryShare > cpuShare ? 'memory' : 'cpu'
   const resources: readonly Resource[] = isSlim ? [fuller] : ['cpu', 'memory']
   const line = (kind: MeterProps['kind'], amounts: Usage) =>
     resources.map((resource) => (

@@ -300,7 +300,7 @@ function paintServices(target: PaintTarget, scene: OverviewScene): void {
 function namesOf({ pod, revision }: StagePod): readonly string[] {
   const { head, tail } = nameParts(pod)
   const cut = Array.from(head, (_, n) => `${head.slice(0, head.length - n)}…${tail.slice(1)}`)
-  const names = [pod.metadata.name, ...cut, `…${tail.slice(1) || head}`]
+  const names = [head + tail, ...cut, `…${tail.slice(1) || head}`]
   return revision ? [...names.map((name) => `${revision.text} ${name}`), revision.text] : names
 }
 

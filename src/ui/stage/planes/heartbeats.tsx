@@ -15,7 +15,6 @@ import { perSession } from '../../session/owners/stores'
 import { derive } from '../../session/sources/derive'
 import { useDerived, useValue } from '../../session/sources/hooks'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
-import { tierOf } from '../layout/component-slots'
 import { BELOW_CONTROL, heartbeatPath } from '../layout/heartbeat-path'
 import { roundedPath } from '../layout/polyline'
 import { SMALL_WORKERS_MAX } from '../layout/stage-plan'
@@ -100,9 +99,6 @@ const HeartbeatLine = memo(function HeartbeatLine({ id }: { readonly id: string 
 /** The label on a worker's top edge while its heartbeats don't arrive. */
 export function HeartbeatLabel({ facts }: { readonly facts: MachineFacts }) {
   const state = useHeartbeat(facts)
-  const tier = tierOf(useStageContext().layout, facts.machine.id)
-  // Heartbeats that can't be stored are the masters' fault, and would distract from a focus.
-  if (state === 'failing' && tier && !tier.components.includes('kubelet')) return null
   if (state === undefined || state === 'arriving') return null
   const isStopped = state === 'stopped'
   return (

@@ -21,6 +21,8 @@ export interface PlaneLabels {
   readonly traffic: PlaneLabel
 }
 
+export const NO_QUORUM = 'No quorum'
+
 /** The labels of the two planes. The upper one reports its margin, and the loss of etcd's quorum. */
 export const planeLabelsOf = perSession(({ page, lab, api }) =>
   derive<PlaneLabels>([lab, api, spoilersStore(page)], () => {
@@ -40,7 +42,7 @@ export const planeLabelsOf = perSession(({ page, lab, api }) =>
     if (!quorum || quorum.alive >= quorum.needed)
       return { control: { name, note: 'decides', ...(quorum && marginOf(state)) }, traffic }
     const note = `etcd: ${quorum.alive} of ${quorum.members}, needs ${quorum.needed}`
-    return { control: { name: 'No quorum', note, isDown: true }, traffic }
+    return { control: { name: NO_QUORUM, note, isDown: true }, traffic }
   }),
 )
 

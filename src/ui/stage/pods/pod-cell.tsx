@@ -64,7 +64,8 @@ export const PodCell = memo(function PodCell({ cell, detail, timer, sample }: Pr
       data-dim={!matchesFilter || undefined}
       data-truth={mismatch}
       className={`pod-cell ${podToneClass(view.state)}`}
-      style={placedAt(cell.rect, cell.scale)}
+      // A tile's tags reach into the row above it.
+      style={{ ...placedAt(cell.rect, cell.scale), zIndex: Math.round(cell.rect.y) }}
     >
       {detail > 1 ? (
         <Detail maxFactor={detail} available={cell.rect} lines={podDetailLines(entry)}>
@@ -77,6 +78,7 @@ export const PodCell = memo(function PodCell({ cell, detail, timer, sample }: Pr
           entry={entry}
           timer={timer}
           size={size}
+          canWrap={!!pod.spec.nodeName}
           width={cell.rect.width / cell.scale}
           note={view.state === 'off' ? undefined : rate}
           use={use}

@@ -6,7 +6,7 @@ import type { LabTimer } from '../../kinds/kind'
 import { waitingText } from '../../kinds/load/bottlenecks'
 import type { PodUse } from '../../kinds/load/usage'
 import { isContainerRunning, isSidecar } from '../../kinds/pod/containers'
-import { nameParts, shortImages } from '../../kinds/pod/names'
+import { nameParts, randomSuffix, shortImages } from '../../kinds/pod/names'
 import { Cube } from '../../marks/pod-cube'
 import { CELL_ICON } from '../../marks/pod-icon'
 import {
@@ -14,6 +14,7 @@ import {
   CELL_METRICS,
   type CellSize,
   PodName,
+  RESTARTS_WIDTH,
   STATUS_FONT,
   textWidth,
 } from '../../marks/pod-name'
@@ -26,6 +27,10 @@ import { PodStatusIcon } from './pod-status-icon'
 /** A pod of a rollout's old revision isn't tagged as new, however young it is. */
 export const tagOf = ({ mark, revision }: ShownPod) =>
   mark === 'replaced' ? mark : mark && revision?.latest !== false ? 'new' : undefined
+
+/** Whether a pod is ready or in an ordinary start, so that its icon can stand for its status. */
+export const isUneventful = ({ view: { state, word, isBlocked } }: ShownPod): boolean =>
+  state === 'ready' || (state === 'creating' && !isBlocked && !word.startsWith('Init:'))
 
 export function podTitle({ pod: { metadata }, view }: ShownPod): string {
   return `${metadata.namespace}/${metadata.name}\n${view.word}${view.reported ? '.' : ':'} ${view.sentence}`
@@ -65,6 +70,8 @@ interface Props {
   readonly size: CellSize
   /** The width of the cell, in pixels. */
   readonly width: number
+  /** Whether a cell of one line is high enough to put a long status below the name. */
+  readonly canWrap?: boolean
   /** A text for the end of the line, such as a rate. It is left out if the name needs the room. */
   readonly note?: string
   readonly timer?: LabTimer
@@ -82,6 +89,7 @@ const RECOGNIZABLE_LENGTH = 8
 const RESTARTS_WORD_WIDTH = 36
 const SUFFIX_WIDTH = 44
 const TAG_SPACING = 12
+const WRAPPED_TEXT_SIZE = 11
 
 /** All digits are measured alike, so that a changing rate doesn't change the form of a label. */
 const noteWidth = (text = '') =>
@@ -121,7 +129,7 @@ function Tile({ entry, size, width, room, note, timer, use, queue }: TextProps) 
   const metrics = CELL_METRICS[size]
   const parts = nameParts(pod)
   // An ordinal is part of a pod's identity, so only a random suffix is set apart.
-  const suffix = pod.metadata.generateName && /\w{5}$/.exec(parts.tail)?.[0]
+  const suffix = randomSuffix(pod)
   const name = suffix ? { head: parts.head, tail: '' } : parts
   const rest = room - (suffix ? SUFFIX_WIDTH : 0) + NOTE_GAP
   const evictedIn = useCountdown(timer?.id.startsWith('toleration ') ? timer.endMicros : undefined)
@@ -132,7 +140,7 @@ function Tile({ entry, size, width, room, note, timer, use, queue }: TextProps) 
   const urgent = evictedIn ? `eviction in ${evictedIn}` : queue ? waitingText(queue) : undefined
   const state = urgent ?? (line ? undefined : word)
   const tag = tagOf(entry)
-  const isTagFirst = tag === 'replaced' || (view.state === 'creating' && !view.isBlocked)
+  const isTagFirst = tag === 'replaced' || isUneventful(entry)
   const tags = (isTagFirst ? [tag, state] : [state, tag]).filter(Boolean)
   if (noteWidth(tag) + noteWidth(state) > width) tags.splice(1)
   return (
@@ -152,7 +160,7 @@ function Tile({ entry, size, width, room, note, timer, use, queue }: TextProps) 
         {rest > -NOTE_GAP && <Warnings entry={entry} use={use} isSpelled={false} />}
         <PodStatusIcon entry={entry} timer={timer} size={metrics.iconSize} />
       </span>
-      <span className="absolute -top-3 right-1 flex flex-row-reverse gap-0.5">
+      <span className="absolute -top-2.5 right-1 flex max-w-full flex-row-reverse gap-0.5">
         {tags.map(tagElement)}
       </span>
     </span>
@@ -177,8 +185,10 @@ function Line({ entry, size, note, timer, use, queue, ...props }: TextProps) {
   const calmWidth = noteWidth(end) <= beside ? noteWidth(end) : 0
   const endWidth = queue ? noteWidth(end) - ICON_GAP : calmWidth
   const hasTag = tag && endWidth + noteWidth(tag) + TAG_SPACING <= beside
+  if (props.canWrap && !isUneventful(entry) && !endWidth && !(hasTag && tag === 'replaced'))
+    return <WrappedLine {...props} entry={entry} size={size} timer={timer} />
   const nameWidth = room - endWidth - (hasTag ? noteWidth(tag) + TAG_SPACING : 0)
-  const spare = nameWidth - textWidth(pod.metadata.name, metrics)
+  const spare = nameWidth - textWidth(parts.head + parts.tail, metrics)
   // If both would cut off the name's suffix, a ready pod keeps its revision, and any other its icon.
   const hasRoomForBoth = !revision || textWidth(`…${parts.tail}`, metrics) <= room
   return (
@@ -191,6 +201,27 @@ function Line({ entry, size, note, timer, use, queue, ...props }: TextProps) {
       {hasTag && tagElement(tag)}
       {endWidth > 0 && <span className="pod-note">{end}</span>}
       <Warnings entry={entry} use={use} isSpelled={spare >= RESTARTS_WORD_WIDTH} />
+    </>
+  )
+}
+
+/** A low cell with its status below its name. The count of restarts yields to the status. */
+function WrappedLine({ entry, size, timer, room }: TextProps) {
+  const metrics = { ...CELL_METRICS[size], size: WRAPPED_TEXT_SIZE }
+  const word = entry.mark === 'replaced' ? entry.mark : wordOf(entry)
+  const dropsRestarts = entry.view.restarts > 0 && textWidth(word, metrics) > room
+  const maxWidth = room + (dropsRestarts ? RESTARTS_WIDTH : 0)
+  return (
+    <>
+      <PodStatusIcon entry={entry} timer={timer} size={metrics.iconSize} />
+      <span className="pod-wrapped" style={{ fontSize: metrics.size }}>
+        <span>
+          {entry.revision && `${entry.revision.text} `}
+          <PodName {...nameParts(entry.pod)} maxWidth={maxWidth} metrics={metrics} />
+        </span>
+        <span className="pod-status">{word}</span>
+      </span>
+      {!dropsRestarts && <Warnings entry={entry} isSpelled={false} />}
     </>
   )
 }

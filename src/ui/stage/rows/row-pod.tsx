@@ -3,6 +3,7 @@ import { widthOf } from '../../base/text-width'
 import { formatCount } from '../../base/words'
 import type { LabTimer } from '../../kinds/kind'
 import { waitingText } from '../../kinds/load/bottlenecks'
+import { nameParts, randomSuffix } from '../../kinds/pod/names'
 import { Explanation } from '../../marks/explanation'
 import { Cube } from '../../marks/pod-cube'
 import { RevisionTag } from '../../marks/revision-tag'
@@ -11,7 +12,7 @@ import { hidesExplanations, spoilersStore } from '../../session/teaching/spoiler
 import { DEFAULT_TEXT_SIZE } from '../layout/sizes'
 import type { Cell } from '../pods/cell-allocator'
 import { type StagePod, WAITING } from '../pods/pod-index'
-import { tagOf, wordOf } from '../pods/pod-label'
+import { isUneventful, tagOf, wordOf } from '../pods/pod-label'
 import { PodStatusIcon } from '../pods/pod-status-icon'
 
 interface Props {
@@ -23,13 +24,18 @@ interface Props {
 
 /** The widths of a cell's icon and padding, of a tag, and of a gap. They must match rows.css. */
 const [ICON_ROOM, NEW_ROOM, REVISION_ROOM, GAP] = [22, 40, 26, 4]
+/** The width of a random suffix, which is monospaced, and the least of a status that is cut. */
+const [SUFFIX_ROOM, STATUS_ROOM_MIN] = [40, 30]
+/** A ready pod gives up its cube for its name. */
+const CUBE_ROOM = 18
 
 /** Returns the words for a pod's state, the longest first. */
 function stateWords(entry: StagePod, evictedIn: string | undefined, isHidden: boolean): string[] {
   const { pod, view, mark } = entry
   if (view.state === 'ready')
     return view.restarts ? [formatCount(view.restarts, 'restart'), `↻${view.restarts}`] : []
-  if (view.state === 'running' && mark === 'new' && !view.restarts) return ['not ready yet']
+  if (view.state === 'running' && mark === 'new' && !view.restarts)
+    return ['not ready yet', 'not ready']
   if (isHidden || (view.state !== 'off' && view.state !== 'unknown'))
     return [view.waitsFor ?? wordOf(entry), wordOf(entry)]
   if (mark === 'replaced') return ['lost, replaced', 'replaced']
@@ -73,30 +79,42 @@ export function RowPod({ cell: { pods, rect }, timer, rate, queue }: Props) {
   const count =
     pods[1] &&
     fitting([alike < pods.length ? `${alike} of ${pods.length}` : `×${alike}`, `${pods.length}`])
+  const words = queue ? [waitingText(queue)] : stateWords(entry, evictedIn, isHidden)
+  const status =
+    (queue || !isUneventful(entry)) &&
+    (fitting(words) ?? (take(Math.max(room, STATUS_ROOM_MIN)) && words.at(-1)))
   const hasRevision =
     revision && pods.every((one) => one.revision === revision) && take(REVISION_ROOM)
-  const isCalm = ['ready', 'running', 'creating'].includes(view.state) && !view.isBlocked
-  const isNew = !pods[1] && isCalm && !queue && tagOf(entry) === 'new' && take(NEW_ROOM)
-  const state = fitting(queue ? [waitingText(queue)] : stateWords(entry, evictedIn, isHidden))
-  const { name, generateName } = pod.metadata
-  const isRandom = generateName && controllerOf(pod)?.kind !== 'StatefulSet'
-  const suffix = isRandom ? name.slice(-5) : name.slice(name.lastIndexOf('-') + 1)
-  const shortName =
+  const [{ head, tail }, suffix] = [nameParts(pod), randomSuffix(pod)]
+  const dropsCube =
     !pods[1] &&
-    fitting(isRandom ? [`pod ${suffix}`, suffix] : [name, `pod ${suffix}`, `…${suffix}`])
-  const note = state ?? (rate && shortName && fitting([rate]))
+    suffix &&
+    view.state === 'ready' &&
+    room < SUFFIX_ROOM &&
+    room + CUBE_ROOM >= SUFFIX_ROOM
+  if (dropsCube) room += CUBE_ROOM
+  const name =
+    !pods[1] &&
+    (suffix ? take(SUFFIX_ROOM) && suffix : fitting([head + tail, `…${tail.slice(1) || head}`]))
+  const isCalm = ['ready', 'running', 'creating'].includes(view.state) && !view.isBlocked
+  const state = status || fitting(words)
+  const isNew = name && isCalm && !queue && tagOf(entry) === 'new' && take(NEW_ROOM)
+  const note = state ?? (rate && name && fitting([rate]))
   return (
     <>
-      {icon}
+      {!dropsCube && icon}
       {hasRevision && <RevisionTag {...revision} />}
-      {(count || shortName) && <span className="pod-name">{count || shortName}</span>}
+      {count && <span className="pod-name">{count}</span>}
+      {name && <span className={`pod-name ${suffix ? 'font-mono' : ''}`}>{name}</span>}
       {isNew && (
         <span className="pod-tag" data-tag="new">
           new
         </span>
       )}
       {note && (
-        <span className={`pod-note ${note === 'not replaced' ? 'text-red' : ''}`}>{note}</span>
+        <span className={`pod-note pod-status shrink ${note === 'not replaced' ? 'text-red' : ''}`}>
+          {note}
+        </span>
       )}
     </>
   )

@@ -1,6 +1,6 @@
 import './wires.css'
 import { memo, type ReactNode, Suspense, useEffect, useRef, useSyncExternalStore } from 'react'
-import { useVisitors } from '../../kinds/traffic/visitors'
+import { servicesDownOf, useVisitors } from '../../kinds/traffic/visitors'
 import { useSession } from '../../session/owners/contexts'
 import { useValue } from '../../session/sources/hooks'
 import { isInteracting, subscribeInteracting } from '../../session/sources/refresh-rate'
@@ -20,7 +20,7 @@ import { FlowWire } from '../requests/flow-wire'
 import { useStageContext } from '../stage-context'
 import { WireHit } from '../surface/wire'
 import { podStop } from './route-stops'
-import { listWires, type TrafficWire } from './wire-list'
+import { listWires, type TrafficWire, weighWires } from './wire-list'
 import { wiringOf } from './wiring'
 
 /**
@@ -31,7 +31,9 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
   const session = useSession()
   const { lab } = session
   const isStreaming = useSyncExternalStore(lab.subscribe, () => !!lab.get()?.traffic?.length)
-  const sources = wiringOf(session, useStageContext())
+  const stage = useStageContext()
+  const sources = wiringOf(session, stage)
+  const down = useValue(servicesDownOf(session)) ?? []
   const wiring = useValue(sources.wiring)
   const { layout, cells } = wiring.input
   const used = useValue(sources.used).values()
@@ -49,6 +51,13 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
   // Working wires are drawn last, so that a shared trunk is red only where none of them runs.
   const layerOf = ({ edge, kind, isReady, isOff }: TrafficWire) =>
     failing.includes(edge.id) ? 1 : isReady && !isOff && kind !== 'call' ? 2 : 0
+  const withFocus = (wires: readonly TrafficWire[]) => {
+    const weightOf = weighWires(wires, { services: stage.model.services, down, failing })
+    return wires.map((wire) => ({
+      ...wire,
+      focus: isTracing ? 'dim' : (focusOf(wire, selection) ?? weightOf(wire)),
+    }))
+  }
   const render = () => (
     <svg
       className="wires"
@@ -57,13 +66,11 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
       data-busy={isStreaming && !wiring.input.callers}
       aria-hidden
     >
-      {listWires(wiring, { entrances, used, selection, isInView })
+      {withFocus(listWires(wiring, { entrances, used, selection, isInView }))
         .toSorted((a, b) => layerOf(a) - layerOf(b))
         .map((wire) => {
           const { id, from } = wire.edge
-          const drawn = (
-            <Wire key={id} {...wire} focus={isTracing ? 'dim' : focusOf(wire, selection)} />
-          )
+          const drawn = <Wire key={id} {...wire} />
           if (from !== VISITORS) return drawn
           return (
             <Suspense key={id}>

@@ -54,6 +54,20 @@ export function listWires(wiring: Wiring, options: Options): readonly TrafficWir
   return [...wires.values()]
 }
 
+const WEIGHED_SERVICES_MIN = 3
+
+/** Among several Services, only a failing one has strong wires. `failing` has the ids of edges. */
+export function weighWires(
+  wires: readonly TrafficWire[],
+  { services, down, failing }: Record<'services' | 'down' | 'failing', readonly string[]>,
+): (wire: TrafficWire) => 'lit' | 'faint' | undefined {
+  if (services.length < WEIGHED_SERVICES_MIN) return () => undefined
+  const serviceOf = ({ kind, edge }: TrafficWire) => (kind === 'endpoint' ? edge.from : edge.to)
+  const broken = wires.filter((one) => (one.isOff && one.isReady) || failing.includes(one.edge.id))
+  const strong = new Set([...down, ...broken.map(serviceOf)])
+  return (wire) => (strong.has(serviceOf(wire)) ? 'lit' : 'faint')
+}
+
 /** With more Services and more wires than this, only the selected Service or pod gets idle wires. */
 const WIRED_SERVICES_MAX = 8
 const ALL_WIRES_MAX = 250

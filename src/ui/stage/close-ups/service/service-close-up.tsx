@@ -149,14 +149,14 @@ function PodColumn({
 }
 
 function PodBox({ pod, row }: { readonly pod: Pod; readonly row: PodRow }) {
-  const { head, middle, tail } = nameParts(pod)
+  const { head, tail } = nameParts(pod)
   const { match, labels } = row
   const text = labels.join(', ')
   return (
     <Box look={match === 'all' ? undefined : 'absent'} title={`${pod.metadata.name}\n${text}`}>
       <b className="cu-pod-name">
         <span className="truncate">{head}</span>
-        {middle ? `…${tail.slice(1)}` : tail}
+        {tail}
       </b>
       <b className="cu-tag" data-tone={LABEL_TONES[match]}>
         {match === 'near' && <ToneIcon tone="red" />}
