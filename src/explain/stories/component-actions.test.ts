@@ -51,7 +51,7 @@ it('lists at most five actions, newest first', () => {
 
 it('credits a binding to the active scheduler alone', () => {
   const choosers = masters.filter((id) =>
-    textOf(id, 'kube-scheduler').includes('chose worker-1 for pod web-'),
+    textOf(id, 'kube-scheduler').includes('chose worker-1 for pod web…'),
   )
   expect(choosers).toEqual([activeOn('kube-scheduler')])
 })
@@ -59,7 +59,7 @@ it('credits a binding to the active scheduler alone', () => {
 it("lists all controllers' actions under the active controller manager", () => {
   const text = textOf(activeOn('kube-controller-manager'), 'kube-controller-manager')
   expect(text).toMatch(/^EndpointSlice controller /m)
-  expect(text).toMatch(/^ReplicaSet controller .*created pod web-/m)
+  expect(text).toMatch(/^ReplicaSet controller .*created pod web…/m)
 })
 
 it('lists a write under every etcd member, but only under the API server that accepted it', () => {
@@ -73,7 +73,7 @@ it('lists a write under every etcd member, but only under the API server that ac
 
 it("lists pulls and container starts under the pod's runtime, and rules under kube-proxy", () => {
   expect(textOf('worker-1', 'runtime')).toMatch(
-    /started container nginx of pod web-.*\n.*nginx:1\.27/,
+    /started container nginx of pod web….*\n.*nginx:1\.27/,
   )
   expect(textOf('master-1', 'runtime')).not.toContain('web-')
   expect(textOf('worker-1', 'kube-proxy')).toMatch(/^kube-proxy .*Service web/)

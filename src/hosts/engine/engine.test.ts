@@ -95,7 +95,7 @@ describe('a session', () => {
     }
     expect(await created).toMatchObject({ status: 201 })
     expect(summaries.join(' ')).toMatch(
-      /^You created Deployment web.*Deployment controller created ReplicaSet.*ReplicaSet controller created pod web-.*Scheduler [^.]*worker-1/,
+      /^You created Deployment web.*Deployment controller created ReplicaSet.*ReplicaSet controller created pod web….*Scheduler [^.]*worker-1/,
     )
     expect(summaries.at(-1)).toMatch(/^kubelet .*pod web…\w+.* ready/i)
     expect(summaries.join()).not.toMatch(/Event|Lease|ingress|no write/)

@@ -32,7 +32,7 @@ it("a user's own image fails to pull until it is described, and then serves requ
   expect(page.readyPods('web-')).toHaveLength(1)
   expect(page.text('program-source')).toContain('Described')
   await page.act(page.get('service', { name: 'web' }), 'Send request')
-  expect(page.text('notice')).toContain('200 from web-')
+  expect(page.text('notice')).toContain('200 from web…')
 })
 
 it('a Dockerfile in a tab becomes an image that pods run', async () => {

@@ -1,6 +1,7 @@
 import { CircleCheck, CircleX, History, Info, Undo2 } from 'lucide-react'
 import { useEffect } from 'react'
 import { Button } from '../base/controls/button'
+import { withShortPodNames } from '../kinds/pod/names'
 import { supports } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
 import { type Notice, noticeStore } from '../session/view/ui-state'
@@ -62,7 +63,7 @@ export function NoticeText({ isHidden, isPlain }: NoticeProps) {
             <Icon aria-hidden className={`h-[1lh] w-[1em] shrink-0 ${TONES[shown.tone]}`} />
           )}
           <span className={`min-w-0 wrap-anywhere ${shown.tone === 'bad' ? 'text-red' : ''}`}>
-            {shown.text}
+            {withShortPodNames(shown.text)}
           </span>
         </p>
       )}

@@ -57,7 +57,7 @@ it('shows a script as it starts, fails over, throws, loops and stops', async () 
   })
   await shows(/blog again in [45]\d.s.*apply Deployment blog/)
   await shows(/Standby/)
-  const created = /site\.js reconciled Website blog and created Deployment blog.*pod blog-.*ready/is
+  const created = /site\.js reconciled Website blog and created Deployment blog.*pod blog….*ready/is
   const { rows, text } = await follow('Website', 'blog')
   expect(text).toMatch(created)
   expect((await follow('Deployment', 'operator')).text).toMatch(created)
