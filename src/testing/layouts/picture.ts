@@ -32,8 +32,8 @@ export interface Picture extends LayoutCase {
 function podIndexOf({ workloads }: LayoutCase): PodIndex {
   const all = workloads.flatMap(({ id, key, name, pods, hasDisk }) =>
     pods.map((location, at) => {
-      const volumes = hasDisk ? [{ persistentVolumeClaim: {} }] : []
-      const pod = { metadata: { name: id }, spec: { volumes } }
+      const volumes = hasDisk ? [{ persistentVolumeClaim: { claimName: name } }] : []
+      const pod = { metadata: { name: id }, spec: { volumes } } as unknown as Pod
       const view = { state: location === WAITING ? 'unscheduled' : 'ready' }
       return { key: `${key}-${at}`, owner: key, ownerName: name, location, view, pod } as StagePod
     }),

@@ -90,7 +90,7 @@ function chainOf({ key, name, pods, hasAutoscaler }: Workload) {
   const part = (kind: string): Chip => ({
     ...root,
     kind,
-    subject: { kind: 'object', key: kind + key },
+    subject: { ...root.subject, key: kind + key },
   })
   const autoscaler = hasAutoscaler ? { ...part('HPA'), autoscalerKey: key } : undefined
   return outlineOf({ root, autoscaler, owned: [{ ...part('ReplicaSet'), shortName: '' }] })

@@ -36,14 +36,20 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
   const split = useSplit()
   const isLargeApp = useValue(isLargeAppOf(session))
   const request = useFocusRequest(views, mayReduce({ ...all, width, height }))
-  const hasStory = storyStore.use((state) => state.ownsMoment)
+  const hasStory = storyStore.use((state) => !!state.ownsMoment)
   const isOpen = curtainStore.use((state) => state.isOpen)
   const scene = useMemo((): Scene => {
     const ordered = orderBySide(all, split)
     return {
       ...ordered,
       ...needs,
-      ...{ width, height, typeScale, request, isLargeApp, hasStory, isCurtainOpen: isOpen },
+      width,
+      height,
+      typeScale,
+      request,
+      isLargeApp,
+      hasStory,
+      isCurtainOpen: isOpen,
       zones: new Map(ordered.zones),
       hasCurtain: session.spec.hosted,
       hasProvider: session.spec.provider === 'cloud',

@@ -16,7 +16,7 @@ import { StageItem } from '../stage-item'
 import { SOCKET_PITCH_MIN, SocketRow } from '../workloads/socket-row'
 import type { Chip } from '../workloads/workload-chains'
 import { AutoscalerChip, chipAttributes, MoreButton } from '../workloads/workload-chips'
-import { nameEnd, type PlacedRow, shareLabel, TWO_LINES_HEIGHT } from './row'
+import { captionEnd, nameEnd, type PlacedRow, shareLabel, TWO_LINES_HEIGHT } from './row'
 import { chipsByRow, objectsWithoutRow } from './row-chips'
 import { RowScroll } from './row-scroll'
 
@@ -28,9 +28,8 @@ const noteOf = (chip: Chip | undefined): string => chip?.stuck ?? chip?.note.sli
 /** Whether a note fits on a workload's card: above its name, or after it. */
 function holdsNote(row: PlacedRow, note: string): boolean {
   const { width, height } = row.label
-  return (
-    nameEnd(height >= TWO_LINES_HEIGHT ? { ...row, name: '' } : row) + estimateWidth(note) <= width
-  )
+  const end = height >= TWO_LINES_HEIGHT ? captionEnd(note) : nameEnd(row) + estimateWidth(note)
+  return end <= width
 }
 
 export function RowCards() {
@@ -45,7 +44,7 @@ export function RowCards() {
   )
   const longNotes = rows.flatMap((row) => {
     const [chip] = chips.get(row.id) ?? []
-    const note = (chip?.stuck && pendingIn(row)?.pods[0]!.view.sentence) || noteOf(chip)
+    const note = (chip?.stuck && pendingIn(row)?.pods[0]?.view.sentence) || noteOf(chip)
     return note && !holdsNote(row, note) ? `${row.name}: ${note}` : []
   })
   useValue(views.disks)
@@ -99,10 +98,8 @@ const WorkloadLabel = memo(function WorkloadLabel({ chip, row }: { chip: Chip; r
   const { width, height } = row.label
   const note = holdsNote(row, noteOf(chip)) ? noteOf(chip) : ''
   const hasTwoLines = height >= TWO_LINES_HEIGHT
-  const room =
-    note && !hasTwoLines
-      ? 0
-      : width - Math.max(nameEnd(row), hasTwoLines ? nameEnd({ ...row, name: note || kind }) : 0)
+  const above = hasTwoLines ? captionEnd(note || kind) : 0
+  const room = note && !hasTwoLines ? 0 : width - Math.max(nameEnd(row), above)
   const count = progress ? `${progress.done}/${progress.desired}` : ''
   const hasSockets =
     replicas &&

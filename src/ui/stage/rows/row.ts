@@ -86,6 +86,8 @@ const PENDING_WIDTH_MIN = 24
 
 /** Returns the width of a card that holds only the workload's icon and name. */
 export const nameEnd = ({ name }: Row): number => CARD_SPACING + estimateWidth(name)
+/** The same for the line above the name, whose type is smaller and lighter. */
+export const captionEnd = (text: string): number => CARD_SPACING + 0.85 * estimateWidth(text)
 
 /** Pending pods run on no machine, so they take a part of the room of their workload's card. */
 export function shareLabel(row: PlacedRow): Record<'label' | 'pending', Rect> {
