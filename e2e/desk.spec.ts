@@ -96,6 +96,20 @@ test('the picture and the terminal stay whole beside a workshop and a lesson', a
     await expectWholeDesk(page, 'transcript')
   })
 
+  await test.step("the user's drag takes room from the stage, until the panels change", async () => {
+    const edge = page.getByRole('separator', { name: 'Panel width' })
+    const widthOfColumn = async () => (await page.locator('#editor-panel').boundingBox())?.width
+    await edge.hover()
+    await page.mouse.down()
+    await page.mouse.move(900, 200)
+    await page.mouse.up()
+    await expect.poll(widthOfColumn).toBeGreaterThan(890)
+    await page.getByTestId('terminal-toggle').click()
+    await expect.poll(() => page.evaluate(brokenRules)).toEqual([])
+    await page.getByTestId('terminal-toggle').click()
+    await expect.poll(widthOfColumn).toBeGreaterThan(890)
+  })
+
   await test.step('a step about a file, and a slide', async () => {
     await page.evaluate(() => location.assign('#lesson=first-manifest'))
     await expect(page.locator('[data-two-columns]')).toBeVisible()

@@ -32,6 +32,16 @@ export function inflate({ x, y, width, height }: Rect, by: number): Rect {
   return { x: x - by, y: y - by, width: width + 2 * by, height: height + 2 * by }
 }
 
+export function cutBottom(rect: Rect, height: number): [top: Rect, bottom: Rect] {
+  const top = { ...rect, height: Math.round(rect.height - height) }
+  return [top, { ...rect, y: rect.y + top.height, height: rect.height - top.height }]
+}
+
+export function cutLeft(rect: Rect, width: number): [left: Rect, right: Rect] {
+  const left = { ...rect, width: Math.round(width) }
+  return [left, { ...rect, x: rect.x + left.width, width: rect.width - left.width }]
+}
+
 /** Returns the bounding box of the points. */
 export function boundsOf(points: readonly Point[]): Rect {
   const xs = points.map((point) => point.x)

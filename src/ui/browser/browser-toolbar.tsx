@@ -19,7 +19,7 @@ export function BrowserToolbar({ browser }: { readonly browser: BrowserState }) 
     if (!browser.keepsReloading) notify(session.page, CONNECTION_HINT)
   }
   return (
-    <div className="flex min-h-8 shrink-0 items-center gap-x-0.5 px-1 @max-[380px]:flex-wrap">
+    <div className="flex min-h-8 shrink-0 items-center gap-x-0.5 px-1 @max-[400px]:flex-wrap">
       <IconButton
         icon={ArrowLeft}
         label="Previous page"
@@ -76,7 +76,7 @@ function AddressField({ url }: { readonly url: string }) {
       autoCapitalize="off"
       autoComplete="off"
       spellCheck={false}
-      className="h-6 min-w-0 flex-1 rounded-full bg-grey-soft px-2.5 text-ellipsis @max-[380px]:order-last @max-[380px]:mb-1 @max-[380px]:basis-full"
+      className="h-6 min-w-0 flex-1 rounded-full bg-grey-soft px-2.5 text-ellipsis @max-[400px]:order-last @max-[400px]:mb-1 @max-[400px]:basis-full"
       value={text}
       onChange={({ target }) => setText(target.value)}
       onFocus={({ target }) => target.select()}

@@ -1,6 +1,6 @@
 // Places the stage and the panels. The stage gets its room first, and the panels share the rest.
 
-import type { Rect } from '../../base/rect'
+import { cutBottom, cutLeft, type Rect } from '../../base/rect'
 import { SMALL_WIDTH, THREE_COLUMNS_WIDTH_MIN } from '../../base/window-width'
 import type { Panel } from '../../session/view/panel-order'
 import * as sizes from './sizes'
@@ -182,13 +182,3 @@ const shownPlaces = ({ shows }: DeskInput, { stage, tabs, terminal, browser }: P
 
 const terminalWidthMin = ({ typeScale }: DeskInput): number =>
   Math.ceil(sizes.TERMINAL_WIDTH_MIN[typeScale > 1 ? 'presenter' : 'normal'] * typeScale)
-
-function cutBottom(rect: Rect, height: number): [top: Rect, bottom: Rect] {
-  const top = { ...rect, height: Math.round(rect.height - height) }
-  return [top, { ...rect, y: rect.y + top.height, height: rect.height - top.height }]
-}
-
-function cutLeft(rect: Rect, width: number): [left: Rect, right: Rect] {
-  const left = { ...rect, width: Math.round(width) }
-  return [left, { ...rect, x: rect.x + left.width, width: rect.width - left.width }]
-}

@@ -16,7 +16,7 @@ import { OWN_SIZES, type OwnSizes } from './sizes'
 
 export const ownSizesStore = savedStore<OwnSizes>(OWN_SIZES, () => ({}))
 
-/** The App view's row of machines, below its picture. */
+/** The App view's row of machines, below its picture. A lesson's focus hides it. */
 const MACHINE_STRIP_HEIGHT = 32
 
 export function useDesk(height: number, stageHeadHeight: number): Desk {
@@ -30,7 +30,9 @@ export function useDesk(height: number, stageHeadHeight: number): Desk {
   const isFullScreen = fullScreenStore.use((state) => state.isShown)
   const hasCloseUp = directionStore.use(({ shown }) => shown.open !== undefined)
   const isStepping = storyStore.use((one) => one.ownsMoment || one.request?.question === 'follow')
-  const stripHeight = useStageView() === 'app' ? MACHINE_STRIP_HEIGHT * typeScale : 0
+  const hasLessonFocus = directionStore.use((one) => !!one.lesson && one.shown.focus.length > 0)
+  const stripHeight =
+    useStageView() === 'app' && !hasLessonFocus ? MACHINE_STRIP_HEIGHT * typeScale : 0
 
   const tab = frontTab(page, open)
   const isTabCovered = (isSmall || typeScale > 1) && !isWorkshop && isDrawer(open.at(-1))
