@@ -102,8 +102,10 @@ test("in presenter mode, each panel opens beside the stage and leaves the machin
       { width: 1280, height: 720 },
     ]) {
       await page.setViewportSize(size)
-      const readable = async () => (await machineNameSizes(page)).map((px) => Math.min(px, 18))
-      await expect.poll(readable, `${testId} at ${size.width}`).toEqual(Array(6).fill(18))
+      // Above the terminal of a narrow window, the stage gives up some text size to stay whole.
+      const min = testId === 'terminal' && size.width < 1280 ? 15 : 18
+      const readable = async () => (await machineNameSizes(page)).map((px) => Math.min(px, min))
+      await expect.poll(readable, `${testId} at ${size.width}`).toEqual(Array(6).fill(min))
       const [box, stage] = [
         await panel.boundingBox(),
         await page.getByTestId('graph').boundingBox(),
