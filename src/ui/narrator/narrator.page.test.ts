@@ -70,7 +70,8 @@ it('lists a lost quorum behind an outage and an unsaved tab, whose warning can b
   await page.command({ type: 'powerOff', machine: 'master-2' })
   await page.advance('1m')
   await page.wait(8000)
-  tabsStore(page.owner).setState(({ active }) => ({ unpersisted: [active] }))
+  // The page's attempts to store it again fail too.
+  tabsStore(page.owner).setState(({ active }) => ({ unpersisted: [active], persist() {} }))
   reportOutage('test', 'network')
   await page.wait()
   expect((await messages(page)).slice(0, 3)).toEqual(['outage', 'unsaved-tabs', 'result'])

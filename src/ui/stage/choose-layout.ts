@@ -29,6 +29,8 @@ const FOLD_WIDTH = 480
 const NEARLY_FITS = 1.25
 /** More workers get no rows, and scroll before they lose detail or text size. */
 const FEW_WORKERS_MAX = 6
+/** With more, a reduced layout cuts the pods' names, and its wires cross. */
+const REDUCED_WORKLOADS_MAX = 2
 /** An audience can't scroll, so presenter mode gives up its text size in these steps. */
 const SMALLER_TYPE_SCALES = [1.4, 1.3, 1.2, 1.1, 1]
 
@@ -53,7 +55,8 @@ export function wantsRows(scene: Scene): boolean {
     hasWaitingReason: false,
     request: request && { ...request, faults: {} },
   }
-  return !isWhole(steady, chooseLayout(steady))
+  const layout = chooseLayout(steady)
+  return !isWhole(steady, layout) || (!!layout.tiers && chains.length > REDUCED_WORKLOADS_MAX)
 }
 
 /** Returns the first layout that is whole, or else one that scrolls. Pass `rows` if `wantsRows`. */

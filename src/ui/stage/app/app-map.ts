@@ -95,7 +95,9 @@ export function appMap(
     return [{ id, from, to, type: isFenceless ? 'reference' : type, source, target, edge, note }]
   }
   const visits = (visited ?? []).flatMap(({ id, isBalanced }) =>
-    link(VISITORS, id, 'flow').map((one) => (isBalanced ? { ...one, note: 'any worker' } : one)),
+    link(VISITORS, id, 'flow').map((one) =>
+      isBalanced ? { ...one, note: 'via any worker' } : one,
+    ),
   )
   const links = [
     ...visits,

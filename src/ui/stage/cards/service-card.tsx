@@ -92,7 +92,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
         <ServiceDetail service={service} text={text} />
       ) : row ? (
         <span className="pill-words">
-          <span className="mr-auto">
+          <span className={problem && !isRoomy && row.name === name ? 'sr-only' : 'mr-auto'}>
             {row.kind && row.name === name ? (
               <>
                 Service<span className="sr-only"> {name}</span>

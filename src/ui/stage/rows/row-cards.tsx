@@ -44,7 +44,7 @@ export function RowCards() {
   )
   const longNotes = rows.flatMap((row) => {
     const [chip] = chips.get(row.id) ?? []
-    const note = (chip?.stuck && pendingIn(row)?.pods[0]?.view.sentence) || noteOf(chip)
+    const note = noteOf(chip)
     return note && !holdsNote(row, note) ? `${row.name}: ${note}` : []
   })
   useValue(views.disks)
@@ -99,7 +99,9 @@ const WorkloadLabel = memo(function WorkloadLabel({ chip, row }: { chip: Chip; r
   const note = holdsNote(row, noteOf(chip)) ? noteOf(chip) : ''
   const hasTwoLines = height >= TWO_LINES_HEIGHT
   const above = hasTwoLines ? captionEnd(note || kind) : 0
-  const room = note && !hasTwoLines ? 0 : width - Math.max(nameEnd(row), above)
+  // The API still counts a lost pod as ready, which would contradict the note.
+  const isCountStale = chip.stuck && progress?.done === progress?.desired
+  const room = isCountStale || (note && !hasTwoLines) ? 0 : width - Math.max(nameEnd(row), above)
   const count = progress ? `${progress.done}/${progress.desired}` : ''
   const hasSockets =
     replicas &&

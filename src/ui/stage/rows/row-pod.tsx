@@ -28,6 +28,8 @@ const [ICON_ROOM, NEW_ROOM, REVISION_ROOM, GAP] = [22, 40, 26, 4]
 const [SUFFIX_ROOM, STATUS_ROOM_MIN] = [40, 30]
 /** A ready pod gives up its cube for its name. */
 const CUBE_ROOM = 18
+/** A narrower cell would cut the words after “Pending”. */
+const PENDING_ROOM = 175
 
 /** Returns the words for a pod's state, the longest first. */
 function stateWords(entry: StagePod, evictedIn: string | undefined, isHidden: boolean): string[] {
@@ -61,7 +63,10 @@ export function RowPod({ cell: { pods, rect }, timer, rate, queue }: Props) {
       <>
         {icon}
         <span className="truncate" data-testid="waiting-reason">
-          <b>{pods.length} Pending, on no node.</b> <Explanation>{view.sentence}</Explanation>
+          <b>{pods[1] || rect.width >= PENDING_ROOM ? `${pods.length} Pending` : 'Pending'}</b>
+          <span className={rect.width < PENDING_ROOM ? 'sr-only' : undefined}>
+            , on no node. <Explanation>{view.sentence}</Explanation>
+          </span>
         </span>
       </>
     )

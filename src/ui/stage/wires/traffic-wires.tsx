@@ -136,7 +136,7 @@ const Wire = memo(
       >
         {wire.isAtAnyWorker && (
           <text {...edge.points.at(-1)} dx={8} dy={5} className="wire-note">
-            any worker
+            via any worker
           </text>
         )}
         {subject && (
