@@ -1,5 +1,5 @@
 import './service.css'
-import { memo, useMemo } from 'react'
+import { memo } from 'react'
 import type { Service } from '../../../api/generated/core-v1'
 import { selectorTerms } from '../../../api/machinery/service-selector'
 import { splitKey } from '../../../api/object'
@@ -21,7 +21,7 @@ import { useHue } from '../../kinds/workloads/hues'
 import { KindIcon } from '../../marks/kind-icon'
 import { useSession } from '../../session/owners/contexts'
 import { deriveAsIs } from '../../session/sources/derive'
-import { useObject, useValue } from '../../session/sources/hooks'
+import { useDerived, useObject, useValue } from '../../session/sources/hooks'
 import { filterStore } from '../../session/view/filter-state'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
@@ -48,18 +48,17 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
   const rect = layout.services.get(key)
   const detailed = useZoomLevel() === 'detail'
   const service = useObject(cluster.services, key)
-  const source = useMemo(
+  const endpoints = useDerived(
     () => deriveAsIs([views.endpoints], () => views.endpoints.get().get(key) ?? NO_ENDPOINTS),
     [views, key],
   )
-  const endpoints = useValue(source)
   const matchesFilter = filterStore.use(
     (filter) => !service || objectMatcher(filter)(service, 'Service'),
   )
   const { namespace, name } = splitKey(key)
   const gap = useGap(ENDPOINTSLICES, namespace)
   const hue = useHue('services', key)
-  const problem = useProblem(service)
+  const problem = useProblem(service, layout.rows && endpoints)
   const isDown = useValue(servicesDownOf(session))?.includes(key)
   if (!service) return layout.rows ? <div className="service-pill row-outline" /> : null
   const row = layout.rows?.all.find(({ cards }) => cards.includes(key))
@@ -92,7 +91,11 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
         <ServiceDetail service={service} text={text} />
       ) : row ? (
         <span className="pill-words">
-          <span className={problem && !isRoomy && row.name === name ? 'sr-only' : 'mr-auto'}>
+          <span
+            className={
+              problem && !isRoomy && ready === 0 && row.name === name ? 'sr-only' : 'mr-auto'
+            }
+          >
             {row.kind && row.name === name ? (
               <>
                 Service<span className="sr-only"> {name}</span>
@@ -131,19 +134,18 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
 
 const selectorTextOf = (service: Service) => selectorTerms(service).join(', ')
 
-/** A few words on why a Service is stuck. Undefined if it isn't, or the cause is on another card. */
-function useProblem(service: Service | undefined): string | undefined {
+/** A few words on why a Service is stuck, or how many of `endpoints` are dead. Undefined if neither. */
+function useProblem(service?: Service, endpoints?: readonly ServiceEndpoint[]): string | undefined {
   const diagnosis = diagnosisOf(useSession())
-  const source = useMemo(
-    () =>
-      deriveAsIs([diagnosis], () => {
-        const entry = service && entryFor(diagnosis.get(), service)
-        if (entry?.cause?.type === 'noMatch') return `no pod has ${entry.cause.selector}`
-        return entry?.via ? undefined : stuckText(entry)
-      }),
-    [diagnosis, service],
-  )
-  return useValue(source)
+  const read = () => {
+    const entry = service && entryFor(diagnosis.get(), service)
+    const cause = entry?.cause
+    if (cause?.type === 'noMatch') return `no pod has ${cause.selector}`
+    const machines = cause?.type === 'deadEndpoint' ? (cause.all ?? [cause.machine]) : []
+    const dead = endpoints?.filter(({ ready, node = '' }) => ready && machines.includes(node))
+    return dead?.[0] ? `${dead.length} lost` : entry?.via ? undefined : stuckText(entry)
+  }
+  return useDerived(() => deriveAsIs([diagnosis], read), [diagnosis, service, endpoints])
 }
 
 function ServiceDetail({ service, text }: { readonly service: Service; readonly text: string }) {
