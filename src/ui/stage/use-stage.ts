@@ -7,7 +7,7 @@ import { focusOf } from '../kinds/cluster/focus'
 import { supports } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'
-import { useValue } from '../session/sources/hooks'
+import { useDerived, useValue } from '../session/sources/hooks'
 import { storyStore } from '../session/teaching/story-state'
 import { curtainStore } from '../session/view/curtain-state'
 import { directionStore } from '../session/view/direction-state'
@@ -85,7 +85,7 @@ function useFocusRequest(
   const opened = directionStore.use(({ shown }) => shown.open?.kind)
   const isNeeded =
     directionStore.use(({ shown }) => shown.focus.length > 0) || opened !== undefined || mayFold
-  const source = useMemo(() => {
+  return useDerived(() => {
     const [focus, faults] = [focusOf(session), faultsOf(session)]
     return derive(isNeeded ? [focus, faults, podIndex, workers] : [], () => {
       if (!isNeeded || session.lab.get()?.isInferred) return undefined
@@ -103,7 +103,6 @@ function useFocusRequest(
       }
     })
   }, [session, podIndex, workers, opened, isNeeded])
-  return useValue(source)
 }
 
 /** Reduces the model to what has a card. */

@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react'
+import { useState } from 'react'
 import { formatCount } from '../../base/words'
 import { canEditCalls, openAddCall } from '../../commands/workloads/call-actions'
 import { missingCall, unsimulatedCalls } from '../../kinds/graph/calls'
@@ -7,7 +7,7 @@ import { downText } from '../../kinds/traffic/traffic'
 import { enteredServices } from '../../kinds/traffic/visitors'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useDerived } from '../../session/sources/hooks'
 
 interface Props {
   readonly stream: string
@@ -23,7 +23,7 @@ export default function VisitorsNote({ stream, answered, allSucceed, down }: Pro
   // The card mounts a new note for each outage. Only later visits show that the front page works.
   const [answeredBefore] = useState(answered)
   const session = useSession()
-  const source = useMemo(() => {
+  const { hosts, call } = useDerived(() => {
     const { lab } = session
     const { observed } = graphOf(session)
     const entered = derive([lab], () =>
@@ -40,7 +40,6 @@ export default function VisitorsNote({ stream, answered, allSucceed, down }: Pro
         ),
     }))
   }, [session, stream, down])
-  const { hosts, call } = useValue(source)
   if (down) {
     const works = allSucceed && answered > answeredBefore
     return (

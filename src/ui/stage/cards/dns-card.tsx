@@ -1,17 +1,17 @@
 import './service.css'
 import { CircleX, Signpost } from 'lucide-react'
-import { memo, useMemo } from 'react'
+import { memo } from 'react'
 import { viewsOf } from '../../kinds/cluster/views'
 import { offMachinesOf } from '../../kinds/pod/off'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useDerived } from '../../session/sources/hooks'
 import { StageItem } from '../stage-item'
 
 /** The card of the cluster DNS Service, which pods use to resolve Service names. */
 export const DnsCard = memo(function DnsCard({ id: key }: { readonly id: string }) {
   const session = useSession()
-  const source = useMemo(() => {
+  const { total, ready, off } = useDerived(() => {
     const [{ endpoints }, offMachines] = [viewsOf(session), offMachinesOf(session)]
     return derive([endpoints, offMachines], () => {
       const all = endpoints.get().get(key) ?? []
@@ -21,7 +21,6 @@ export const DnsCard = memo(function DnsCard({ id: key }: { readonly id: string 
       return { total: all.length, ready: ready.length, off: off.length }
     })
   }, [session, key])
-  const { total, ready, off } = useValue(source)
   const offText = off > 0 ? `, but ${off} powered off` : ''
   const readyText = `${ready} of ${total} name servers ready${offText}`
   const effect = ready > 0 ? '' : ", so pods can't resolve names"

@@ -1,6 +1,6 @@
 import './service.css'
 import { CircleX } from 'lucide-react'
-import { memo, useMemo } from 'react'
+import { memo } from 'react'
 import { splitKey } from '../../../api/object'
 import { entryOf, objectId } from '../../../lab/diagnosis/diagnosis'
 import type { EntryPoint } from '../../../lab/entrances/entry-points'
@@ -10,7 +10,7 @@ import { KindIcon } from '../../marks/kind-icon'
 import { subjectOfPath } from '../../session/objects/object-path'
 import { useSession } from '../../session/owners/contexts'
 import { deriveAsIs } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useDerived } from '../../session/sources/hooks'
 import { StageItem } from '../stage-item'
 import { useZoomLevel } from '../surface/zoom-level'
 
@@ -18,11 +18,10 @@ import { useZoomLevel } from '../surface/zoom-level'
 export const EntryPointCard = memo(function EntryPointCard({ path }: { readonly path: string }) {
   const views = viewsOf(useSession())
   const isDetailed = useZoomLevel() === 'detail'
-  const source = useMemo(
+  const entryPoint = useDerived(
     () => deriveAsIs([views.entryPoints], () => views.entryPoints.get().get(path)),
     [views, path],
   )
-  const entryPoint = useValue(source)
   const problem = useProblem(entryPoint)
   if (!entryPoint) return null
   const { kind, namespace, name, address, backends } = entryPoint
@@ -73,7 +72,7 @@ export const EntryPointCard = memo(function EntryPointCard({ path }: { readonly 
 /** A few words on why one of its routes is stuck. Undefined if none is, or if it has no address. */
 function useProblem(entryPoint: EntryPoint | undefined): string | undefined {
   const diagnosis = diagnosisOf(useSession())
-  const source = useMemo(() => {
+  return useDerived(() => {
     const textOf = (owner: string) => {
       const [kind = '', key = ''] = owner.split(' ')
       const entry = entryOf(diagnosis.get(), objectId({ kind, ...splitKey(key) }))
@@ -83,5 +82,4 @@ function useProblem(entryPoint: EntryPoint | undefined): string | undefined {
     const owners = entryPoint?.address ? entryPoint.ruleOwners : []
     return deriveAsIs([diagnosis], () => owners.map(textOf).find(Boolean))
   }, [diagnosis, entryPoint])
-  return useValue(source)
 }

@@ -137,15 +137,18 @@ const selectorTextOf = (service: Service) => selectorTerms(service).join(', ')
 /** A few words on why a Service is stuck, or how many of `endpoints` are dead. Undefined if neither. */
 function useProblem(service?: Service, endpoints?: readonly ServiceEndpoint[]): string | undefined {
   const diagnosis = diagnosisOf(useSession())
-  const read = () => {
-    const entry = service && entryFor(diagnosis.get(), service)
-    const cause = entry?.cause
-    if (cause?.type === 'noMatch') return `no pod has ${cause.selector}`
-    const machines = cause?.type === 'deadEndpoint' ? (cause.all ?? [cause.machine]) : []
-    const dead = endpoints?.filter(({ ready, node = '' }) => ready && machines.includes(node))
-    return dead?.[0] ? `${dead.length} lost` : entry?.via ? undefined : stuckText(entry)
-  }
-  return useDerived(() => deriveAsIs([diagnosis], read), [diagnosis, service, endpoints])
+  return useDerived(
+    () =>
+      deriveAsIs([diagnosis], () => {
+        const entry = service && entryFor(diagnosis.get(), service)
+        const cause = entry?.cause
+        if (cause?.type === 'noMatch') return `no pod has ${cause.selector}`
+        const machines = cause?.type === 'deadEndpoint' ? (cause.all ?? [cause.machine]) : []
+        const dead = endpoints?.filter(({ ready, node = '' }) => ready && machines.includes(node))
+        return dead?.[0] ? `${dead.length} lost` : entry?.via ? undefined : stuckText(entry)
+      }),
+    [diagnosis, service, endpoints],
+  )
 }
 
 function ServiceDetail({ service, text }: { readonly service: Service; readonly text: string }) {
