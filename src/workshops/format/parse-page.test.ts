@@ -133,6 +133,7 @@ describe('files', () => {
     [apply('a.yml') + fence('ls one/files two/deep'), 'one', []],
     [`[c](../two/deep/C%2Eyml)${apply('c.yml')}`, 'two/deep', []],
     [apply('a.yml', 'b.yml'), 'one', ['one/files/b.yml']],
+    [apply('labs/course/one/a.yml', '/course/one/a.yml'), 'one', ['one/a.yml']],
   ])('set the directory of %j', (text, directory, links) => {
     const page = parse(text, { 'one/a.yml': '', 'one/files/b.yml': '', 'two/deep/c.yml': '' })
     expect([page.directory, [...page.links.values()]]).toEqual([directory, links])

@@ -7,7 +7,7 @@ import type { Command, Workshop } from './workshop'
 
 export interface WorkingDirectory {
   readonly directory: string
-  /** The files of other directories that the page's commands name without a path, by that name. */
+  /** The files that aren't where the page's commands expect them, by the name in the command. */
   readonly links: ReadonlyMap<string, string>
 }
 
@@ -23,7 +23,7 @@ const pathWord =
 
 /** Chooses the directory in which most of the named files exist, and in a tie the page's own. */
 export function findWorkingDirectory(
-  { files, scenario }: Workshop,
+  { files, scenario, name: folder }: Workshop,
   page: PageFacts,
 ): WorkingDirectory {
   if (scenario !== undefined) return { directory: scenario, links: new Map() }
@@ -51,6 +51,9 @@ export function findWorkingDirectory(
   const costs = [...candidates].map(costOf)
   const directory = [...candidates][costs.indexOf(Math.min(...costs))] ?? own
   const links = missingIn(directory).flatMap((name): [string, string][] => {
+    // A chapter that is opened alone still names its files from the root of its course.
+    const inFolder = `/${name}`.split(`/${folder}/`)[1]
+    if (inFolder && files.has(inFolder) && !/^\/|\.\./.test(name)) return [[name, inFolder]]
     const isNamed = (path: string) => baseName(path) === name
     const namesakes = below.filter(isNamed)
     const path = linked.find(isNamed) ?? (namesakes.length === 1 ? namesakes[0] : undefined)

@@ -102,7 +102,9 @@ export async function prepareDirectory(
     const link = shellWord(workshop, joinPath(directory, name))
     return `[ -f ${link} -a ! -L ${link} ] || ln -sf ${shellWord(workshop, path)} ${link}`
   })
-  await runLine(lab, [`mkdir -p ${shellWord(workshop, directory)}`, ...linking].join('; '))
+  const parents = [...links.keys()].map((name) => parentOf(joinPath(directory, name)))
+  const directories = [...new Set([directory, ...parents])].map((one) => shellWord(workshop, one))
+  await runLine(lab, [`mkdir -p ${directories.join(' ')}`, ...linking].join('; '))
   return `cd ${shellWord(workshop, directory)}`
 }
 
