@@ -31,7 +31,7 @@ export function installedFiles(workshop: Workshop): ReadonlyMap<string, Installe
 
 const parseLocation = (location: string) => ({
   isOnWorker: location.startsWith(workerPrefix),
-  target: location.replace(new RegExp(`^${workerPrefix}`), ''),
+  target: location.startsWith(workerPrefix) ? location.slice(workerPrefix.length) : location,
 })
 
 /** The file's SHA-256. Empty for a missing file. */
