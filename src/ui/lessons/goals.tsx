@@ -24,7 +24,8 @@ export function Goals({ open, isAboveEditor }: Props) {
   const page = usePage()
   const isDone = phaseOf(open) === 'done'
   return (
-    <div className="lesson-goals">
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the goals
+    <div className="lesson-goals" tabIndex={0}>
       <GoalList open={open} />
       {!isDone && <WaitLine open={open} />}
       {isDone && isAboveEditor && (
