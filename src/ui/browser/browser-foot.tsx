@@ -41,8 +41,12 @@ export function BrowserFoot({ browser: { loads, isLoading, keepsReloading }, isE
           all.
         </p>
       )}
-      <div className="flex h-7 items-center gap-3">
-        <p className="min-w-0 truncate" role="status" aria-live={keepsReloading ? 'off' : 'polite'}>
+      <div className="flex min-h-7 items-center gap-x-3 @max-[300px]:flex-wrap">
+        <p
+          className="min-w-0 truncate @max-[300px]:max-w-[calc(100%-24px)]"
+          role="status"
+          aria-live={keepsReloading ? 'off' : 'polite'}
+        >
           {!load || isSlow ? (
             isPaused ? (
               'Loading, but the clock is paused'
