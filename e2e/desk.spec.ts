@@ -36,6 +36,9 @@ function brokenRules(): readonly string[] {
     if (text.clientWidth > 1 && text.scrollWidth > text.clientWidth + 1)
       broken.push(`${text.textContent} is cut`)
   }
+  for (const label of shown('.add-worker > span')) {
+    if (boxOf(label).height > boxOf(label.parentElement!).height) broken.push('Add worker is cut')
+  }
   const overlap = (a: DOMRect, b: DOMRect) =>
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 &&
     Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 2
@@ -83,6 +86,7 @@ test('the picture and the terminal stay whole beside a workshop and a lesson', a
     await expect(text).toBeHidden()
     await playground.run('minikube service web')
     await expect(page.getByTestId('browser')).toBeVisible()
+    await expect(page.getByTestId('visitors')).toContainText('Only you')
     expect(await page.getByTestId('graph').boundingBox()).toEqual(stage)
     await expectWholeDesk(page, 'workshop')
     await page.getByTestId('lesson-tab').click()
@@ -116,6 +120,7 @@ test('the picture and the terminal stay whole beside a workshop and a lesson', a
     await page.getByTestId('terminal-toggle').click()
     await expect(page.locator('.xterm')).toBeVisible()
     await expectWholeDesk(page, 'writing')
+    expect((await page.locator('.lesson-body').boundingBox())?.height).toBeGreaterThan(130)
     await page.evaluate(() => location.assign('#lesson=quorum'))
     await expect(page.getByTestId('lesson')).toHaveAttribute('data-id', 'quorum')
     await press(/^Present/)

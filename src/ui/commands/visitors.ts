@@ -9,6 +9,7 @@ import type { TrafficState } from '../../lab/state'
 import type { MenuGroups } from '../base/controls/menu-button'
 import { isEmbedded } from '../base/modes/embedded'
 import { formatCount } from '../base/words'
+import { TRAFFIC_RATES } from '../kinds/traffic/traffic'
 import {
   addressText,
   isAtAnyWorker,
@@ -19,6 +20,8 @@ import {
 import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
 import { isLessonRun } from '../session/teaching/lesson-run'
+import { openDialog } from '../session/view/ui-state'
+import { offersWhatIf } from '../session/work/what-if'
 import type { ObjectAction, PageAction } from './action'
 import { browserAction } from './browser/browser-action'
 import { openConnectionTest, stopTraffic, visitTimeoutOf } from './connection-test'
@@ -219,6 +222,24 @@ function machineTargets(session: Session, targets: readonly Target[], { url }: T
   })
 }
 
+/** Stands in for the slider and What if?, for which a small card has no room. */
+function cardControls(session: Session, { perSecond }: Visit): MenuGroups[number] {
+  const { page } = session
+  const rates = [
+    TRAFFIC_RATES.find((rate) => rate > perSecond),
+    TRAFFIC_RATES.findLast((rate) => rate < perSecond),
+  ].filter((rate) => rate !== undefined)
+  const whatIf = { id: 'what-if', label: 'What if?', run: () => openDialog(page, 'what-if') }
+  return [
+    ...rates.map((rate) => ({
+      id: `rate ${rate}`,
+      label: `Send ${rate > perSecond ? 'more' : 'fewer'}: ${rate} per second`,
+      run: () => void setVisitorRate(session, rate),
+    })),
+    ...(offersWhatIf(session) && !page.run.isRewind ? [whatIf] : []),
+  ]
+}
+
 /** The card's menu: addresses, including the links of the latest response, and other streams. */
 export function visitorsMenu(session: Session): MenuGroups {
   const stream = shownStream(session)
@@ -243,6 +264,7 @@ export function visitorsMenu(session: Session): MenuGroups {
   })
   const others = session.lab.get()?.traffic?.filter((other) => other !== stream) ?? []
   return [
+    cardControls(session, visit),
     [...urls].slice(0, MENU_URLS_MAX).map((url) => {
       const { from } = entrances.find((entrance) => entrance.urls.includes(url)) ?? visit
       const target = targets.find((one) => one.url === url) ?? { from, url }

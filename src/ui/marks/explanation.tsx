@@ -1,7 +1,12 @@
 import type { ReactNode } from 'react'
 import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
 
-/** Wraps a cause, advice or a forecast. Renders nothing while a lesson or an exercise hides those. */
-export function Explanation({ children }: { readonly children: ReactNode }) {
-  return spoilersStore.use(hidesExplanations) ? null : children
+interface Props {
+  readonly children: ReactNode
+  readonly fallback?: ReactNode
+}
+
+/** Wraps a cause, advice or a forecast. Renders `fallback` while a lesson or an exercise hides those. */
+export function Explanation({ children, fallback }: Props) {
+  return spoilersStore.use(hidesExplanations) ? fallback : children
 }

@@ -7,10 +7,13 @@ import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
 import { Card } from './card'
 
+const LABEL_LENGTH = 84
+
 export function AddWorkerButton() {
   const session = useSession()
   const { layout, model } = useStageContext()
   const rect = addWorkerRect(layout, model.workers)
+  const isShort = rect && rect.height > rect.width && rect.height < LABEL_LENGTH
   return (
     <Card rect={rect}>
       <StageButton
@@ -23,7 +26,8 @@ export function AddWorkerButton() {
         }}
       >
         <span>
-          <Plus size={14} aria-hidden /> Add worker
+          <Plus size={14} aria-hidden />
+          <span className={isShort ? 'sr-only' : undefined}>Add worker</span>
         </span>
       </StageButton>
     </Card>

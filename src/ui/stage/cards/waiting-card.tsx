@@ -29,6 +29,11 @@ export const WaitingCard = memo(function WaitingCard() {
   const hasPending = waiting.length > 0
   const room = layout.waiting.width / layout.magnification - start
   const showsReason = layout.hasWaitingReason || room >= REASON_WIDTH_MIN
+  const status = waitingLabelWidth(layout) === 0 && (
+    <span className="waiting-label" style={{ left: start }} aria-hidden>
+      Pending
+    </span>
+  )
   return (
     <div
       className="waiting"
@@ -50,7 +55,7 @@ export const WaitingCard = memo(function WaitingCard() {
         )
       )}
       {hasPending && showsReason && (
-        <Explanation>
+        <Explanation fallback={status}>
           <Reason start={start} />
         </Explanation>
       )}

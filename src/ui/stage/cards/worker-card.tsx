@@ -85,7 +85,8 @@ function WorkerCardContent({ facts, detail }: CardProps) {
     : [...slots].filter(([id]) => WORKER_COMPONENTS.includes(id))
   const name = view.label
   const spacing = HEAD_SPACING - (useCapability('faults') ? 0 : POWER_BUTTON_WIDTH)
-  const room = card.width - spacing - widthOf(name, 600) * NAME_SIZE
+  // Digits count as equally wide, or else worker-1 alone might have room for Ready.
+  const room = card.width - spacing - widthOf(name.replace(/\d/g, '0'), 600) * NAME_SIZE
   const badgeFits =
     !hasSlimWorkers || room >= BADGE_SPACING + widthOf(view.readyWord, 600) * DEFAULT_TEXT_SIZE
   const isPlain = view.readyWord === 'Ready'
@@ -147,7 +148,7 @@ function WorkerCardContent({ facts, detail }: CardProps) {
               {text}
             </span>
           ))}
-        {isPlain && (xray || !tier || tier.marked.includes(machine.id)) && badge}
+        {isPlain && (xray || (badgeFits && (!tier || tier.marked.includes(machine.id)))) && badge}
         {isMaster && layout.workerMasters && <span className="text-xs">master and worker</span>}
         {tier?.hasPods && <OtherPods id={machine.id} />}
         {detail > 1 && <Facts facts={facts} detail={detail} />}

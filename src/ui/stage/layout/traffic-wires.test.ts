@@ -51,6 +51,7 @@ it.each<[string, Partial<StageInput>]>([
   ['beside the inspector', { width: 600 }],
   ['above the terminal', { width: 1020, height: 330 }],
   ['on a phone', { width: 390, height: 640 }],
+  ['notes on slim workers', { workers: names('worker', 4), hasDisks: false, hasWorkerNotes: true }],
   ['two Ingresses', { entryPoints: names('/ingresses/gate', 2) }],
   ['several rows of Services', many],
   ['several rows of workers', { workers: names('worker', 12) }],
@@ -76,6 +77,8 @@ it.each<[string, Partial<StageInput>]>([
   ]
   const placedDisks = placeDisks(disks as Disk[], layout, new Set(input.workers)).values()
   const cards = [...ends, ...placedDisks, { rect: layout.waiting }].map(({ rect }) => rect)
+  for (const { x, y, width, height } of input.hasWorkerNotes ? nodes.slice(3) : [])
+    cards.push({ x: x + 24, y: y + height - 16, width: width - 48, height: 14 })
   const crossings = plane.flatMap((rect, index) =>
     ends.flatMap((end) => {
       if (end.rect === rect) return []

@@ -4,7 +4,7 @@ import { centre, type Point, type Rect } from '../../base/rect'
 import type { StageEdge } from '../surface/surface-geometry'
 import { CELL_GAP } from './cell-grid'
 import { PLANE_SIZES } from './service-row'
-import { CARD_PADDING, GAP, gutterOf, MARGIN } from './sizes'
+import { CARD_PADDING, GAP, gutterOf, MARGIN, NOTE_LINE } from './sizes'
 import type { StageLayout } from './stage-layout'
 
 /** A card of the traffic plane, or a machine's card, or a cell on a machine's card. */
@@ -92,7 +92,7 @@ interface WireRun {
   readonly level: number
 }
 
-/** Routes from a cell or machine down to the channel, around the meters, disks and cards below it. */
+/** Routes from a cell or machine down to the channel, around the notes, disks and cards below it. */
 function descend(
   layout: StageLayout,
   {
@@ -116,7 +116,7 @@ function descend(
     const isOuter = Math.abs(edgeOf(rect) - edgeOf(machine)) < 2 * gutter
     const x = isOuter ? trunk : edgeOf(rect) + sign * (CELL_GAP / 2 - shift * (CELL_GAP - 2))
     points.push({ x: edgeOf(rect), y }, { x, y })
-    if (!isOuter && !isMaster && (hasDisks || layout.meterLines > 0)) {
+    if (!isOuter && !isMaster && (hasDisks || layout.workerFoot >= NOTE_LINE)) {
       turn(bottomOf(machine) - layout.workerFoot + 2 + shift * 4, trunk)
     }
   }

@@ -38,6 +38,8 @@ it("shows a shop's visitors at the engine's rates, and where their requests fail
   expect(page.get('visitors-rate').getAttribute('aria-valuetext')).toBe('50 per second')
   await page.click('undo')
   expect(stream()).toMatchObject({ perSecond: 5, sent })
+  await page.choose('visitors-menu', 'rate 10')
+  expect(stream()).toMatchObject({ perSecond: 10, sent })
 
   await page.apply(shop.replace('[api, report]', '[report]'))
   await page.advance('1m')

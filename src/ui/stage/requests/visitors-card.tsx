@@ -28,6 +28,7 @@ import { deriveAsIs } from '../../session/sources/derive'
 import { useValue } from '../../session/sources/hooks'
 import { lessonTabStore } from '../../session/teaching/lesson-tab'
 import { spoilersStore } from '../../session/teaching/spoilers'
+import { isBrowserOpenOf } from '../../session/view/browser-state'
 import { openDialog } from '../../session/view/ui-state'
 import { offersWhatIf } from '../../session/work/what-if'
 import { MoveButton, useIsAddressGone } from './move-button'
@@ -49,6 +50,7 @@ export function VisitorsCard() {
   const [preview, setPreview] = useState<number>()
   const stream = shownStream(session)
   const visit = stream ?? nextVisit(session)
+  const idleText = useValue(isBrowserOpenOf(session)) ? 'Only you' : 'No requests'
   const isGone = useIsAddressGone(stream)
   if (!visit) return null
   // Whether the front door works shows in the visits themselves, a moment later.
@@ -92,7 +94,7 @@ export function VisitorsCard() {
           {paths && <span className="visitors-paths">{paths}</span>}
         </span>
         <MenuButton
-          label={`${address}: change the address`}
+          label={`${address}: change the address or rate`}
           className="visitors-address"
           testId="visitors-menu"
           groups={() => visitorsMenu(session)}
@@ -105,7 +107,7 @@ export function VisitorsCard() {
         </MenuButton>
         <RateSlider perSecond={perSecond} onPreview={setPreview} />
         <span className="visitors-share">
-          {isGone ? 'Address gone' : (summary?.share ?? 'No requests')}
+          {isGone ? 'Address gone' : (summary?.share ?? idleText)}
         </span>
         <span className="visitors-detail">{summary?.detail}</span>
         {stream && isGone && <MoveButton stream={stream} />}
