@@ -1,5 +1,6 @@
 import { memo, type ReactNode, type Ref, Suspense, useEffect } from 'react'
-import { gridOf, useHeight } from '../base/controls/grid'
+import { useHeight } from '../base/controls/element-size'
+import { gridOf } from '../base/controls/grid'
 import { Separator } from '../base/controls/separator'
 import { ErrorBoundary } from '../base/loading/error-boundary'
 import { lazyComponent } from '../base/loading/lazy-component'

@@ -1,6 +1,6 @@
 // Applies computed rectangles as a CSS grid, so that an element moves without being mounted again.
 
-import { type CSSProperties, type RefObject, useLayoutEffect, useRef, useState } from 'react'
+import type { CSSProperties } from 'react'
 import type { Rect } from '../rect'
 
 export interface Grid {
@@ -38,19 +38,4 @@ export function gridOf(rects: readonly (Rect | undefined)[]): Grid {
       },
     }),
   }
-}
-
-/** Follows an element's height, which is 0 until it has been laid out. */
-export function useHeight(): readonly [RefObject<HTMLDivElement | null>, number] {
-  const ref = useRef<HTMLDivElement>(null)
-  const [height, setHeight] = useState(0)
-  useLayoutEffect(() => {
-    const element = ref.current!
-    const measure = () => setHeight(element.getBoundingClientRect().height)
-    const observer = new ResizeObserver(measure)
-    observer.observe(element)
-    measure()
-    return () => observer.disconnect()
-  }, [])
-  return [ref, height]
 }

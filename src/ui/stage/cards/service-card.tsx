@@ -65,6 +65,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
   const isRoomy = row?.name === name && (rect?.width ?? 0) >= ROOMY_WIDTH
   const text = gap ? UNKNOWN_ENDPOINTS : endpointsText(endpoints)
   const ready = endpoints.filter((endpoint) => endpoint.ready).length
+  const showsOnlyProblem = problem && !isRoomy && ready === 0 && row?.name === name
   const ports = portsText(service)
   const nameRoom = (rect?.width ?? 0) / layout.magnification - PILL_SPACING
   const hasRoomForKind = widthOf(`Service ${name}`, 500) * PILL_TEXT_SIZE <= nameRoom
@@ -91,11 +92,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
         <ServiceDetail service={service} text={text} />
       ) : row ? (
         <span className="pill-words">
-          <span
-            className={
-              problem && !isRoomy && ready === 0 && row.name === name ? 'sr-only' : 'mr-auto'
-            }
-          >
+          <span className={showsOnlyProblem ? 'sr-only' : 'mr-auto'}>
             {row.kind && row.name === name ? (
               <>
                 Service<span className="sr-only"> {name}</span>

@@ -91,12 +91,8 @@ export function RowPod({ cell: { pods, rect }, timer, rate, queue }: Props) {
   const hasRevision =
     revision && pods.every((one) => one.revision === revision) && take(REVISION_ROOM)
   const [{ head, tail }, suffix] = [nameParts(pod), randomSuffix(pod)]
-  const dropsCube =
-    !pods[1] &&
-    suffix &&
-    view.state === 'ready' &&
-    room < SUFFIX_ROOM &&
-    room + CUBE_ROOM >= SUFFIX_ROOM
+  const needsCubeRoom = room < SUFFIX_ROOM && room + CUBE_ROOM >= SUFFIX_ROOM
+  const dropsCube = needsCubeRoom && !pods[1] && suffix && view.state === 'ready'
   if (dropsCube) room += CUBE_ROOM
   const name =
     !pods[1] &&

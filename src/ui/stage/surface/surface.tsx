@@ -18,6 +18,7 @@ import {
   useMemo,
   useRef,
 } from 'react'
+import { useElementSize } from '../../base/controls/element-size'
 import { lazyComponent } from '../../base/loading/lazy-component'
 import { bindKeys, shortcutHandler } from '../../commands/keys'
 import { useIsEngineLoaded } from '../../session/engine/engine-loaded'
@@ -33,7 +34,6 @@ import { RequestLayer } from '../requests/request-layer'
 import { StoryLayer } from '../story/story-layer'
 import { useArrowKeys } from './arrow-keys'
 import { useBringIntoView } from './bring-into-view'
-import { useElementSize } from './element-size'
 import { useMovingAttribute } from './moving-attribute'
 import type { PaintedStage } from './painted-stage'
 import { useReveal } from './reveal'

@@ -4,7 +4,7 @@ import type {
   RaftMember,
   RaftWrite,
 } from '../../../../lab/inspections/store-inspection'
-import { useElementSize } from '../../surface/element-size'
+import { useElementSize } from '../../../base/controls/element-size'
 import { Box, Status } from '../parts'
 import { elapsedText, outcomeTones, useShownSince } from '../user-requests'
 import { entryState, type LogColumn, logColumns } from './log-columns'
