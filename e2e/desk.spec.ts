@@ -72,9 +72,12 @@ test('the picture and the terminal stay whole beside a workshop and a lesson', a
   await playground.open('/', minimal)
 
   await test.step('a workshop with a file, the terminal and the browser', async () => {
-    for (const name of [/^Learn/, /Open workshop/, /Your first app/, /^Next: Deploy/])
-      await press(name)
-    await page.getByTestId('workshop').getByRole('button', { name: /^Run/ }).first().click()
+    for (const name of [/^Learn/, /Open workshop/, /Your first app/]) await press(name)
+    const screen = page.getByTestId('terminal-screen')
+    await expect(screen).toContainText('example $')
+    await press(/^Next: Deploy/)
+    await screen.click()
+    await page.keyboard.type('kubectl apply -f web.yaml\n')
     await playground.untilReady('web-', 2)
     await playground.run('kubectl expose deployment web --port 80 --type NodePort')
     await playground.settle()

@@ -108,6 +108,19 @@ export async function prepareDirectory(
   return `cd ${shellWord(workshop, directory)}`
 }
 
+/** The `cd` of `prepareDirectory`. Undefined unless `install` has created that directory. */
+export function enterInstalled(
+  workshop: Workshop,
+  { directory }: WorkingDirectory,
+): string | undefined {
+  const exists = runFiles(workshop).some(
+    ({ name }) => !directory || name.startsWith(`${directory}/`),
+  )
+  return exists && workshop.scenario === undefined
+    ? `cd ${shellWord(workshop, directory)}`
+    : undefined
+}
+
 /** Returns the command that writes a block to a file, relative to the terminal's directory. */
 export function saveCommand(name: string, text: string): string {
   const word = (path: string) =>

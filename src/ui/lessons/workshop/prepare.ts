@@ -4,7 +4,12 @@ import type { LabChannel } from '../../../lab/lab'
 import { parentOf } from '../../../transfer/app/paths'
 import type { ParsedPage } from '../../../workshops/format/parse-page'
 import { commandsOf, type Workshop } from '../../../workshops/format/workshop'
-import { homePath, install, prepareDirectory } from '../../../workshops/play/install'
+import {
+  enterInstalled,
+  homePath,
+  install,
+  prepareDirectory,
+} from '../../../workshops/play/install'
 import type { StartedLine } from '../../../workshops/play/lines'
 import { foregroundLine, scriptLine, startScript } from '../../../workshops/play/scripts'
 import { small } from '../../base/window-width'
@@ -42,6 +47,14 @@ export function preparePage(session: Session, page: number, parsed: ParsedPage |
   // The user has continued from an earlier moment, in which the checks may not pass.
   if (before === undefined && firstSessionOf(run) !== session)
     updateWorkshopProgress(run, { passed: [] })
+  const target = parsed ?? { directory: parentOf(workshop.pages[page]!.path), links: new Map() }
+  const commands = commandsOf([...(parsed?.blocks.values() ?? [])])
+  const hasOwnCd = commands.some(({ text }) => /(^|[;&] *)cd /m.test(text))
+  const path = homePath(workshop, target.directory)
+  // An installed directory is entered at once, before the user can type the page's first command.
+  const isPrepared = id === progress?.id && progress?.preparedAt.files !== undefined
+  const entered = isPrepared && enterInstalled(workshop, target)
+  if (entered) changeDirectory(session, { path, command: entered, hasOwnCd })
   void enqueue(session, async () => {
     const { lab } = session.engine
     preparationStore(run).setState({ isBusy: true })
@@ -61,14 +74,11 @@ export function preparePage(session: Session, page: number, parsed: ParsedPage |
       await runScripts(run, workshop, page)
     if (isNew && spoilersOf(run.page).isExercise) setExercise(run.page, await timeOf(lab))
     await run.page.editor.freeTabNames()
-    const target = parsed ?? { directory: parentOf(workshop.pages[page]!.path), links: new Map() }
-    const commands = commandsOf([...(parsed?.blocks.values() ?? [])])
-    const hasOwnCd = commands.some(({ text }) => /(^|[;&] *)cd /m.test(text))
     // After a reload, the rest of such a page needs the directory to which its `cd` has led.
     const resumes = hasOwnCd && !isNew && before === undefined && !progress?.startDirectory
     const command = !resumes && (await prepareDirectory(lab, workshop, target))
-    if (command)
-      changeDirectory(session, { path: homePath(workshop, target.directory), command, hasOwnCd })
+    if (command && !entered && latestOf(session).page === page)
+      changeDirectory(session, { path, command, hasOwnCd })
     // The user may have turned the page already, and the first shell belongs in that page's directory.
     if (before === undefined && !small.matches())
       void enqueue(session, async () => void selectShell(session))
