@@ -120,11 +120,11 @@ export class Cluster {
   apiHealth: (() => ApiHealth) | undefined
   readonly visitListeners = new Set<VisitListener>()
   readonly trafficDeps: TrafficDeps
+  readonly traffic: TrafficGenerator
   readonly #machineDeps: MachineDeps
   readonly #readiness: Readiness
   readonly #machineStateCache: MachineStateCache
   readonly #machineHistory: MachineHistory
-  readonly #traffic: TrafficGenerator
   readonly #split: NetworkSplit
   readonly #cloud: Cloud | undefined
   #commandLog: CommandLog | undefined
@@ -185,7 +185,7 @@ export class Cluster {
       findBrokenLink: (hops) =>
         spec.calls ? findBrokenLink(hops, this.sim, storedObjects(this)) : undefined,
     }
-    this.#traffic = new TrafficGenerator(this.trafficDeps, (visit) => {
+    this.traffic = new TrafficGenerator(this.trafficDeps, (visit) => {
       for (const listener of this.visitListeners) listener(visit)
     })
     this.#split = new NetworkSplit(this.sim)
@@ -385,7 +385,7 @@ export class Cluster {
   get results(): Results {
     this.#results ??= createResults(this.#machineDeps.extras().Results, this, {
       facts: () => this.#createDiagnoser().facts({ api: undefined }),
-      oldestVisit: () => this.#traffic.oldestVisit,
+      oldestVisit: () => this.traffic.oldestVisit,
     })
     return this.#results
   }
@@ -400,7 +400,8 @@ export class Cluster {
       state: () => {
         const machines = this.#machineStates()
         const deadlines = pendingDeadlines(sim, spec, machines)
-        return { ...this.stateWith(machines, false), deadlines, api: this.apiHealth?.() }
+        const state = { ...this.stateWith(machines, false), ...this.#laptopProcess.labState }
+        return { ...state, deadlines, api: this.apiHealth?.() }
       },
     })
     return this.#diagnoser
@@ -489,8 +490,8 @@ export class Cluster {
   }
 
   #perform(command: LabCommand): string | undefined {
-    if (command.type === 'startTraffic') return this.#traffic.start(command)
-    if (command.type === 'stopTraffic') return this.#traffic.stop(command.name)
+    if (command.type === 'startTraffic') return this.traffic.start(command)
+    if (command.type === 'stopTraffic') return this.traffic.stop(command.name)
     if (command.type === 'writeFile') return this.laptop.write(command.path, command.text)
     if (command.type === 'writeDirectory') {
       return this.laptop.writeDirectory(command.path, command.files)
@@ -579,14 +580,14 @@ export class Cluster {
   /** Completes the lab's state around the two parts that depend on how and when a caller polls. */
   stateWith(machines: LabState['machines'], settled: boolean): ReplayableState {
     const provider = this.#cloud?.state(machines)
-    const traffic = this.#traffic.states()
+    const traffic = this.traffic.states()
     const observed = {
       machines,
       settled,
       provider,
       storage: this.storage?.state(),
       traffic,
-      failedRequests: this.#traffic.failedCount,
+      failedRequests: this.traffic.failedCount,
       split: this.#split.groups,
     }
     const state = physicalState(this.sim, this.spec, observed)

@@ -8,6 +8,7 @@ import type { ActionReport } from './explanations/result'
 import type { StepStatus } from './lessons/lesson-step'
 import type { ClusterRequest } from './spec/cluster-request'
 import type { BrowserState } from './traffic/browser'
+import type { PortForward } from './traffic/port-forward'
 import type { RequestCount } from './traffic/requests'
 import type { WebPage } from './traffic/web-page'
 
@@ -69,6 +70,8 @@ export interface LabState {
   readonly traffic?: readonly TrafficState[]
   /** Undefined while the user's web browser is closed. */
   readonly browser?: BrowserState
+  /** The user's running port-forwards. Undefined if there are none. */
+  readonly portForwards?: readonly PortForward[]
   /** The page that the browser shows. Undefined if it shows an error, or nothing yet. */
   readonly webPage?: WebPage | undefined
   /** Undefined unless the user's latest `minikube start` or `kind create` needs another run. */

@@ -1,5 +1,5 @@
 import { initialCommit, initialVersion } from '../../api/machinery/releases'
-import type { ResourceRef } from '../../api/object'
+import type { KubeObject, ResourceRef } from '../../api/object'
 import type { Certificate } from '../../api/pki/certificate'
 import type { TypeNode } from '../../api/schema/schema'
 import type { Connection, ConnectionFrame, ObjectOutcome } from '../../client/connection'
@@ -40,6 +40,8 @@ export interface Environment {
   random(bound: number): number
   /** Serves a local port until the command ends. Returns false if the port is in use. */
   listen(port: number, service: PortService): boolean
+  /** Reports each port that `port-forward` has opened. It must only observe. */
+  onForward?(pod: KubeObject, port: { readonly local: number; readonly remote: number }): void
   /**
    * Runs another program, such as an editor or `diff`, with kubectl's standard streams. Returns its
    * exit code.

@@ -25,12 +25,17 @@ export interface KubectlHost {
    * or undefined if it succeeded or printed no error.
    */
   onExit(args: readonly string[], error: string | undefined): void
+  /** Returns the function to call at the forward's end, with the start of kubectl's error output. */
+  onForward?(...forward: Parameters<OnForward>): (errors: string) => void
 }
+
+type OnForward = NonNullable<Environment['onForward']>
 
 const errorLengthMax = 500
 
 /** Wraps kubectl as a program that a shell can run. */
-export function kubectlProgram({ dial, build, onExit }: KubectlHost): Program {
+export function kubectlProgram(host: KubectlHost): Program {
+  const { dial, build, onExit } = host
   return function* (process) {
     const onOutcome = outcomeListeners.get(destinationOf(process.errors))
     const args = process.args.slice(1)
@@ -42,8 +47,12 @@ export function kubectlProgram({ dial, build, onExit }: KubectlHost): Program {
         return process.errors.write(bytes)
       },
     }
+    const onForward: OnForward = (pod, port) => {
+      const onEnd = host.onForward?.(pod, port)
+      process.computer.processes.find(process.pid)?.exited.onDone(() => onEnd?.(printed))
+    }
     const code = yield* runKubectl(
-      { ...environmentOf(process, dial), errors, build, onOutcome },
+      { ...environmentOf(process, dial), errors, build, onOutcome, onForward },
       args,
     )
     // A non-zero exit code without a message comes from a command in a container or from Ctrl+C,

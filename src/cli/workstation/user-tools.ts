@@ -25,7 +25,7 @@ interface UserToolsOptions extends KubectlHost, Pick<UserTools, 'download' | 'ad
 
 /** Creates the tools that the workstation shares with the machines of an exam cluster. */
 export function userTools(env: ProcessEnv, options: UserToolsOptions): UserTools {
-  const { dial, onExit, lab, help, open, download, adviceForHost } = options
+  const { dial, onExit, onForward, lab, help, open, download, adviceForHost } = options
   const programs = {
     code: pageEditor,
     docker: lazyProgram(dockerModule, ({ docker }) => {
@@ -35,7 +35,7 @@ export function userTools(env: ProcessEnv, options: UserToolsOptions): UserTools
     helm: helmProgram(dial),
     help,
     k: kubectlAlias,
-    kubectl: kubectlProgram({ dial, onExit }),
+    kubectl: kubectlProgram({ dial, onExit, onForward }),
     kubectx: lazyProgram(kubectxModule, ({ kubectx }) => kubectx),
     kubens: lazyProgram(kubectxModule, ({ kubens }) => kubens),
     lab,

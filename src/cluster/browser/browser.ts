@@ -1,4 +1,9 @@
-import type { BrowserButton, BrowserCommand, BrowserState } from '../../lab/traffic/browser'
+import {
+  type BrowserButton,
+  type BrowserCommand,
+  type BrowserState,
+  hasFailed,
+} from '../../lab/traffic/browser'
 import type { Navigation, WebPage } from '../../lab/traffic/web-page'
 import type { Timer } from '../../sim/process'
 import type { Task } from '../../sim/task'
@@ -66,6 +71,7 @@ export class Browser {
   #close(): void {
     this.#reloadTimer?.cancel()
     this.#loadId++
+    this.#deps.lab.traffic.endLoad(undefined)
     this.#tab = undefined
     this.#page = undefined
     this.#history = []
@@ -83,6 +89,7 @@ export class Browser {
       canGoBack: this.#history.length > 0,
       keepsReloading: this.#tab?.keepsReloading ?? false,
       loads: (isReload && this.#tab?.loads) || [],
+      failures: isReload ? this.#tab?.failures : undefined,
     }
     this.#deps.env.spawn(this.#load(to, ++this.#loadId))
   }
@@ -90,11 +97,26 @@ export class Browser {
   *#load(to: Navigation, id: number): Task<void> {
     const { clock } = this.#deps.env
     const nextAt = clock.monotonic() + reloadInterval
-    const { url, page, load } = yield* loadPage(this.#deps, this.#client, to)
+    const { traffic } = this.#deps.lab
+    traffic.beginLoad()
+    const { url, page, exchange, ...result } = yield* loadPage(this.#deps, this.#client, to)
     if (id !== this.#loadId || !this.#tab) return
     // A form or a link may redirect to the page that it came from.
     if (this.#history.at(-1) === url) this.#history.pop()
-    const loads = [...this.#tab.loads, { ...load, id }].slice(-loadsMax)
+    const load = { ...result.load, id }
+    const loads = [...this.#tab.loads, load].slice(-loadsMax)
+    // A prompt for a login or a certificate, or a mistyped address, is no failure of the app.
+    const isTypo = load.status === 'ERR_NAME_NOT_RESOLVED' && loads.length === 1
+    const isVisit = exchange && !load.certificate && !load.needsLogin && !isTypo
+    const status = typeof exchange?.result === 'object' ? exchange.result.status : 0
+    traffic.endLoad(isVisit ? { status, hops: load.lostForward ? [] : exchange.hops } : undefined)
+    if (isVisit && hasFailed(load)) {
+      const count = (this.#tab.failures?.count ?? 0) + 1
+      this.#tab = {
+        ...this.#tab,
+        failures: { count, latest: load, latestAt: this.#deps.lab.sim.now },
+      }
+    }
     this.#tab = { ...this.#tab, url, loads, isLoading: false, canGoBack: this.#history.length > 0 }
     if (!jsonEqual(page, this.#page)) this.#page = page
     if (!this.#tab.keepsReloading) return

@@ -8,18 +8,35 @@ import type { Responder } from '../../lab/traffic/browser'
 import { suggestFix } from '../../lab/traffic/hop-fix'
 import { hopText, respondingPod } from '../../lab/traffic/hop-text'
 import { brokenHopOf, type Hop } from '../../lab/traffic/hops'
+import type { LostForward } from '../../lab/traffic/port-forward'
 import { isLoopbackHost } from '../../node/network/request-trace'
 import { newestMember } from '../etcd-members'
 import type { LabHost } from '../lab-program/lab-program'
-import type { Exchange } from './web-client'
+import type { BrowserDeps, Exchange } from './web-client'
 
 const localPortAdvice: { readonly [installer: string]: string } = {
   minikube: ' An Ingress or a LoadBalancer Service needs minikube tunnel.',
   kind: " A node's port needs extraPortMappings in kind's configuration.",
 }
 
+/** Whether a request stayed on the user's computer, and didn't reach a node's port or a tunnel. */
+function isLocal({ publicAddresses }: LabHost, { url, hops }: Exchange): boolean {
+  return (
+    isLoopbackHost(publicAddresses.resolve(url.host) ?? url.host) &&
+    !publicAddresses.localPorts.has(url.port) &&
+    !hops.some(({ type }) => type === 'service')
+  )
+}
+
+/** Undefined unless the load failed because kubectl gave up the forward of its port. */
+export function lostForwardOf(deps: BrowserDeps, exchange: Exchange): LostForward | undefined {
+  const isLost = /CONNECTION|TIMED_OUT/.test(`${exchange.result}`) && isLocal(deps.lab, exchange)
+  return isLost ? deps.lostForwards.get(exchange.url.port) : undefined
+}
+
 /** Returns the connection test's cause and advice. Undefined unless the load failed. */
-export function causeOf(lab: LabHost, { url, result, hops }: Exchange): string | undefined {
+export function causeOf(lab: LabHost, exchange: Exchange): string | undefined {
+  const { url, result, hops } = exchange
   const status = typeof result === 'string' ? 0 : result.status
   if (status > 0 && status < 400) return undefined
   // A real handshake would have ended before the later hops.
@@ -27,12 +44,8 @@ export function causeOf(lab: LabHost, { url, result, hops }: Exchange): string |
     const hop = hops.find((one) => one.type === 'certificate' && one.fault)
     return hop && hopText(hop)
   }
-  const reachedService = hops.some(({ type }) => type === 'service')
-  const isLocal =
-    isLoopbackHost(lab.publicAddresses.resolve(url.host) ?? url.host) &&
-    !lab.publicAddresses.localPorts.has(url.port)
-  if (result === 'ERR_CONNECTION_REFUSED' && isLocal && !reachedService)
-    return `Nothing listens on port ${url.port} of this computer. Keep kubectl port-forward or kubectl proxy running. A port-forward ends with its pod.${localPortAdvice[lab.spec.installer ?? ''] ?? ''}`
+  if (result === 'ERR_CONNECTION_REFUSED' && isLocal(lab, exchange))
+    return `Nothing listens on port ${url.port} of this computer. Keep kubectl port-forward or kubectl proxy running.${localPortAdvice[lab.spec.installer ?? ''] ?? ''}`
   const response = { status, body: '', latencyMicros: 0, hops, mend: suggestFix(hops, status) }
   const diagnosed = lab.trafficDeps.diagnose(response, url.text)
   const broken = brokenHopOf(diagnosed.hops ?? [])

@@ -1,5 +1,6 @@
 import { commonNameOf } from '../../api/pki/name'
 import type { PageLoad } from '../../lab/traffic/browser'
+import { lostForwardText } from '../../lab/traffic/port-forward'
 import {
   type Navigation,
   pageBytesMax,
@@ -10,9 +11,9 @@ import {
 import { type Task, wait } from '../../sim/task'
 import { type HttpResponse, headerOf } from '../../userland/net/network'
 import type { ParsedUrl } from '../../userland/net/url'
-import { causeOf, responderOf } from './explain-load'
+import { causeOf, lostForwardOf, responderOf } from './explain-load'
 import { findReferences } from './references'
-import type { BrowserDeps, WebClient } from './web-client'
+import type { BrowserDeps, Exchange, WebClient } from './web-client'
 import { parseWebUrl } from './web-url'
 
 interface LoadResult {
@@ -21,6 +22,8 @@ interface LoadResult {
   readonly load: Omit<PageLoad, 'id'>
   /** Undefined if the browser shows an error instead. */
   readonly page?: WebPage
+  /** The request for the page itself. Undefined if the URL is invalid. */
+  readonly exchange?: Exchange
 }
 
 const pageTypes = 'text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8'
@@ -32,15 +35,22 @@ export function* loadPage(deps: BrowserDeps, client: WebClient, to: Navigation):
   const first = parseWebUrl(to.url)
   if (!first) return { url: to.url, load: { status: 'ERR_INVALID_URL' } }
   const exchange = yield* client.fetch({ url: first, accept: pageTypes, form: to.form })
+  return { ...(yield* finishLoad(deps, client, exchange)), exchange }
+}
+
+function* finishLoad(deps: BrowserDeps, client: WebClient, exchange: Exchange): Task<LoadResult> {
   const { result } = exchange
   const url = exchange.url.text
-  const cause = causeOf(deps.lab, exchange)
+  const lostForward = lostForwardOf(deps, exchange)
+  const cause = lostForward
+    ? `${lostForwardText(lostForward)} Start it again.`
+    : causeOf(deps.lab, exchange)
   if (result === 'ERR_CERT_AUTHORITY_INVALID') {
     const { issuer = [], names = [] } = client.certificateOf(exchange.url.host) ?? {}
     const certificate = { issuer: commonNameOf(issuer), names }
     return { url, load: { status: result, cause, certificate } }
   }
-  if (typeof result === 'string') return { url, load: { status: result, cause } }
+  if (typeof result === 'string') return { url, load: { status: result, cause, lostForward } }
   if (result.body.length > pageBytesMax) return { url, load: { status: 'ERR_FILE_TOO_BIG' } }
   const { status } = result
   const responder = responderOf(deps.lab, exchange.hops)

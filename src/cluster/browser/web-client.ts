@@ -3,6 +3,7 @@ import type { Certificate } from '../../api/pki/certificate'
 import { anyWorker } from '../../lab/commands/commands'
 import type { BrowserError } from '../../lab/traffic/browser'
 import type { Hop } from '../../lab/traffic/hops'
+import type { LostForward } from '../../lab/traffic/port-forward'
 import { redirectsMax } from '../../lab/traffic/web-page'
 import { isLoopbackHost, type RequestTrace } from '../../node/network/request-trace'
 import type { Machine } from '../../sim/machine'
@@ -30,6 +31,8 @@ import { originOf, parseWebUrl, resolveWebUrl } from './web-url'
 export interface BrowserDeps {
   readonly env: ProcessEnv
   readonly lab: LabHost
+  /** By local port. */
+  readonly lostForwards: ReadonlyMap<number, LostForward>
   /** The network of the user's computer. */
   network(): Network
   /** The network that `localhost` names. Undefined while an exam's machine is off. */

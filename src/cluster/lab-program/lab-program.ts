@@ -22,6 +22,7 @@ import { commandStep } from '../input-steps'
 import { checksModule } from '../lesson-checks/checks-module'
 import type { LessonSteps } from '../lesson-checks/lesson-steps'
 import type { TrafficDeps } from '../traffic/traffic'
+import type { TrafficGenerator } from '../traffic/traffic-generator'
 import type { UserActions } from '../user-actions/user-actions'
 import { parseArguments } from './arguments'
 import { helpFor, overview, refusals, typeNamed, usageOf } from './help'
@@ -33,6 +34,7 @@ export interface LabHost {
   readonly actions: UserActions
   readonly publicAddresses: PublicAddresses
   readonly trafficDeps: TrafficDeps
+  readonly traffic: TrafficGenerator
   readonly lessonSteps: LessonSteps
   readonly commandLog: CommandLog
   readonly results: Results

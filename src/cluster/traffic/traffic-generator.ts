@@ -30,7 +30,7 @@ const bodyLengthMax = 1_000
 /** It is also the time after which connecting fails, whatever a stream's timeout. */
 const defaultTimeout: Micros = seconds(5)
 
-/** A request of a stream that has ended, with a response for each of the stream's URLs. */
+/** A stream's visit or a browser's load that has ended, with a response for each of its URLs. */
 export interface EndedVisit {
   /** Its position among the visits of all streams, in the order in which they began. */
   readonly number: number
@@ -38,6 +38,8 @@ export interface EndedVisit {
   readonly responses: readonly TrafficResponse[]
   /** The first response that failed. Undefined if all succeeded. */
   readonly failure: TrafficResponse | undefined
+  /** True for a load of the user's browser. */
+  readonly isLoad?: true
 }
 
 /** It must only read. */
@@ -52,6 +54,8 @@ export class TrafficGenerator {
   /** The failed requests of the streams that have been stopped. */
   #earlierFailedCount = 0
   #visitCount = 0
+  /** Undefined unless the user's browser is loading a page. */
+  #load: Pick<EndedVisit, 'number' | 'startedAt'> | undefined
 
   constructor(deps: TrafficDeps, onVisit: VisitListener) {
     this.#deps = deps
@@ -61,7 +65,25 @@ export class TrafficGenerator {
   /** When the oldest unfinished visit began. Infinite if there is none. */
   get oldestVisit(): Micros {
     const running = [...this.#streams.values()].filter(({ status }) => status === 'running')
-    return Math.min(...running.map(({ program }) => (program as RequestStream).oldestVisit))
+    const starts = running.map(({ program }) => (program as RequestStream).oldestVisit)
+    return Math.min(...starts, this.#load?.startedAt ?? Number.POSITIVE_INFINITY)
+  }
+
+  /** Numbers a load of the user's browser among the visits. It replaces an unfinished one. */
+  beginLoad(): void {
+    this.#load = { number: this.#load?.number ?? ++this.#visitCount, startedAt: this.#deps.sim.now }
+  }
+
+  /** Publishes the load as a visit. `result` is undefined if the load doesn't count. */
+  endLoad(result: Pick<TrafficResponse, 'status' | 'hops'> | undefined): void {
+    const [load, { sim, requests }] = [this.#load, this.#deps]
+    this.#load = undefined
+    if (!load || !result) return
+    const response = { ...result, body: '', latencyMicros: sim.now - load.startedAt }
+    const failure = succeeded(response) ? undefined : response
+    // A load that fails on the user's computer has no leg.
+    if (failure) requests.lastTroubleAt = sim.now
+    this.#onVisit({ ...load, responses: [response], failure, isLoad: true })
   }
 
   /**

@@ -26,9 +26,14 @@ export class LaptopProcess implements Process {
     return this.#laptop
   }
 
-  get labState(): Pick<LabState, 'browser' | 'webPage' | 'clusterRequest'> {
+  get labState(): Pick<LabState, 'browser' | 'webPage' | 'portForwards' | 'clusterRequest'> {
     const clusterRequest = this.#laptop?.installer.request
-    return { ...this.#laptop?.browser.state, ...(clusterRequest && { clusterRequest }) }
+    const portForwards = this.#laptop?.forwards.running
+    return {
+      ...this.#laptop?.browser.state,
+      ...(portForwards?.[0] && { portForwards }),
+      ...(clusterRequest && { clusterRequest }),
+    }
   }
 
   get pendingDownloads(): readonly string[] {

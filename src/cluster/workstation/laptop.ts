@@ -41,6 +41,7 @@ import { hostAdvice } from './host-advice'
 import { kubectlDial } from './kubectl-dial'
 import { MachineConsole } from './machine-console'
 import { minikubeFiles, minikubeHost } from './minikube-host'
+import { PortForwards } from './port-forwards'
 import { type RootSession, rootSession } from './root-session'
 import { exitFrame, type OnFrame, Shells } from './shells'
 import { workstationPlugin } from './workstation-network'
@@ -60,6 +61,7 @@ export class Laptop {
   readonly downloads = new Downloads()
   readonly installer: InstallerState = {}
   readonly browser: BrowserLauncher
+  readonly forwards: PortForwards
   readonly #env: ProcessEnv
   readonly #kubeconfig: Kubeconfig
   /** Undefined unless this is an exam cluster. */
@@ -82,7 +84,9 @@ export class Laptop {
     this.#kubeconfig = kubeconfig
     const network = () => this.#startWorkstation().computer.network
     const localNetwork = () => (this.#console ? this.#console.network : network())
-    this.browser = new BrowserLauncher({ env, lab, network, localNetwork })
+    this.forwards = new PortForwards(lab)
+    const lostForwards = this.forwards.lost
+    this.browser = new BrowserLauncher({ env, lab, network, localNetwork, lostForwards })
     if (!isExam(lab.spec)) return
     // Like an uploaded file, the installed one needs saving only after a change.
     this.#uploaded.set('.bashrc', examBashrc)
@@ -232,6 +236,7 @@ export class Laptop {
     const tools = userTools(env, {
       dial: kubectlDial(env, actions),
       onExit: (args, error) => actions.recordKubectl(args, error),
+      onForward: (pod, { local, remote }) => this.forwards.add(pod, local, remote),
       lab: labProgram(this.#lab, () => this.#hiddenReason),
       docker: this.#docker,
       help,

@@ -18,7 +18,7 @@ export interface MachineFacts {
   readonly zone?: string | undefined
 }
 
-/** A request of a traffic stream that has ended. */
+/** A request of a traffic stream, or a load of the browser, that has ended. */
 export interface Visit {
   /** Its position among the visits of all streams, in the order in which they began. */
   readonly number: number
@@ -26,6 +26,8 @@ export interface Visit {
   readonly endedAt: Micros
   /** The first of its responses that failed. Undefined if it succeeded. */
   readonly failure: TrafficResponse | undefined
+  /** True for a load of the user's browser. */
+  readonly isLoad?: true
 }
 
 /** The physical state of a cluster at the instant of a step. Reading it never affects the run. */

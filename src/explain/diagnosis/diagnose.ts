@@ -22,6 +22,7 @@ import type { Facts } from './facts'
 import { cronJobVerdict, jobVerdict } from './jobs'
 import { machineVerdict } from './machines'
 import { unlessApplying } from './open-apply'
+import { portForwardVerdict } from './port-forwards'
 import { standInOf } from './remarks'
 import { routeVerdict } from './routes'
 import { dnsVerdict, serviceVerdict } from './services'
@@ -88,6 +89,8 @@ export function diagnose(facts: Facts, onlyId?: string): Diagnosis {
   for (const object of usersObjects(context)) {
     add(objectId(nameOf(object)), () => describeObject(context, object))
   }
+  const forward = portForwardVerdict(facts)
+  if (forward) add('port-forward', () => ({ type: 'port-forward', ...forward }))
   return { entries }
 }
 

@@ -73,6 +73,8 @@ export interface Machinery {
     | 'detachWaits'
     | 'provider'
     | 'storage'
+    | 'browser'
+    | 'portForwards'
   >
   /** Whether a provider runs the masters. */
   readonly isHosted: boolean

@@ -1,4 +1,4 @@
-// Counts the visits during an action, and words the failed ones with their cause and its remedy.
+// Counts the visits and the browser's loads during an action, and words the failed ones.
 
 import type { Pod } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
@@ -69,13 +69,15 @@ export class VisitTally {
   #failedAt = Number.NEGATIVE_INFINITY
   /** The first failure of the latest kind. The latest would name another pod several times a second. */
   #example: Hop | undefined
-  #hasVisits = false
+  /** What it has counted: `request` stands for both. Undefined before the first. */
+  #noun: 'visit' | 'load' | 'request' | undefined
   #longestVisit: Micros = 0
   failedCount = 0
   readonly #countByReason = new Map<Reason, number>()
 
   add(visit: Visit, pods: ReadonlyMap<string, Pod>): void {
-    this.#hasVisits = true
+    const noun = visit.isLoad ? 'load' : 'visit'
+    this.#noun = noun === (this.#noun ?? noun) ? noun : 'request'
     this.#longestVisit = Math.max(this.#longestVisit, visit.endedAt - visit.startedAt)
     if (!visit.failure) return
     const reason = reasonOf(visit.failure, pods)
@@ -89,7 +91,7 @@ export class VisitTally {
     if (!this.last || visit.number > this.last.number) this.last = visit
   }
 
-  /** Whether the Visitors card still counts a failed visit. */
+  /** Whether a visit or load has failed in the time that the Visitors card counts. */
   hasRecentFailure(now: Micros): boolean {
     return now < this.#failedAt + seconds(recentSeconds)
   }
@@ -97,13 +99,15 @@ export class VisitTally {
   /** `namesHop` adds where a recent visit failed, for failures that the diagnosis doesn't explain. */
   recentText(namesHop = true): string {
     const more = namesHop ? this.#example && hopText(this.#example) : this.slownessText()
-    return `Visits have failed in the last ${recentSeconds} s. ${more ?? ''}`.trim()
+    return `${capitalize(this.#noun ?? 'visit')}s have failed in the last ${recentSeconds} s. ${more ?? ''}`.trim()
   }
 
   /** Undefined if no visit was slow. */
   slownessText(): string | undefined {
     const isSlow = this.#longestVisit > seconds(slowVisitSeconds)
-    return isSlow ? `The slowest visit took ${durationText(this.#longestVisit)}.` : undefined
+    return isSlow
+      ? `The slowest ${this.#noun} took ${durationText(this.#longestVisit)}.`
+      : undefined
   }
 
   /** Gives the share of the visits that failed since `from`. Empty without visits. */
@@ -116,7 +120,7 @@ export class VisitTally {
     const which = share === 1 ? 'All' : `${name ?? percent} of the`
     const isFromStart = first.startedAt - from < seconds(3)
     const length = Math.max(seconds(1), last.startedAt - (isFromStart ? from : first.startedAt))
-    return `${which} visits failed ${isFromStart ? 'during the first' : 'for'} ${durationText(length)}.`
+    return `${which} ${this.#noun}s failed ${isFromStart ? 'during the first' : 'for'} ${durationText(length)}.`
   }
 
   /** Counts the failed visits, and gives their main cause. `gapRemedy` helps if no pod was ready. */
@@ -131,8 +135,8 @@ export class VisitTally {
   }
 
   #countText(cause = ''): string {
-    if (this.failedCount > 0) return `${formatCount(this.failedCount, 'visit')} failed${cause}.`
-    if (!this.#hasVisits) return ''
-    return `No visit failed${this.slownessText() ? ', but some were slow' : ''}.`
+    if (!this.#noun) return ''
+    if (this.failedCount > 0) return `${formatCount(this.failedCount, this.#noun)} failed${cause}.`
+    return `No ${this.#noun} failed${this.slownessText() ? ', but some were slow' : ''}.`
   }
 }

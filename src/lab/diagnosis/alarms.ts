@@ -41,11 +41,13 @@ export const machineOf = ({ id }: Pick<Entry, 'id'>): string => id.slice(id.inde
 
 export const originOf = ({ source, id }: Entry): string => (source ? sourceText(source) : id)
 
-/** Returns the alarms of DNS and the user's objects. Those that are stuck come first, and DNS last. */
+/** Returns the alarms of DNS, the user's objects and a port-forward. Stuck ones come first, and DNS last. */
 export function appAlarms(entries: readonly Entry[]): readonly Entry[] {
   const rank = ({ state, type }: Entry) => (state === 'stuck' ? 0 : 2) + Number(type === 'dns')
   return problemsOf({ entries })
-    .filter((one) => isAlarm(one) && (one.object || one.type === 'dns'))
+    .filter(
+      (one) => isAlarm(one) && (one.object || one.type === 'dns' || one.type === 'port-forward'),
+    )
     .sort((a, b) => rank(a) - rank(b))
 }
 

@@ -2,6 +2,7 @@
 // tables, so no cause can lack its words.
 
 import { capitalize, formatCount, formatList, pluralize } from '../explanations/words'
+import { type LostForward, lostForwardText } from '../traffic/port-forward'
 import { slownessCauses } from './slowness'
 import { type Names, names, namesMax, type Table, type Words } from './wording'
 
@@ -515,6 +516,7 @@ const referenceCauses = {
     'request dropped',
     `NetworkPolicy ${drop.policy} has dropped a request from ${drop.caller}${drop.target ? ` to ${drop.target}` : ''}.`,
   ],
+  forwardLost: ({ forward }: { forward: LostForward }) => ['ended', lostForwardText(forward)],
   noIngressClass: () => [
     'no class',
     'It has no ingressClassName, and no IngressClass is the default. No controller serves it.',

@@ -103,12 +103,14 @@ export type EntryType =
   | 'route'
   | 'claim'
   | 'autoscaler'
+  /** Exists only while the browser's loads fail for it. It is outside the cluster, and holds up no action. */
+  | 'port-forward'
 
 export interface Entry extends Verdict {
   /** `control-plane`, `dns`, `machine/worker-1`, or the result of `objectId`. */
   readonly id: string
   readonly type: EntryType
-  /** Undefined for the control plane, DNS and machines. */
+  /** Undefined for the control plane, DNS, machines and a port-forward. */
   readonly object?: StepObject | undefined
   /** Undefined unless the entry is a workload's. */
   readonly counts?: Counts | undefined

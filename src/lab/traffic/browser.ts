@@ -1,4 +1,6 @@
 // The commands and the state of the web browser on the user's computer.
+import type { Micros } from '../../sim/time'
+import type { LostForward } from './port-forward'
 import type { Navigation } from './web-page'
 
 export const browserButtons = [
@@ -25,6 +27,14 @@ export interface BrowserState {
   readonly keepsReloading: boolean
   /** The latest loads of this URL that have ended, oldest first. */
   readonly loads: readonly PageLoad[]
+  /** All failed loads of this URL, also those before `loads`. Undefined if none has failed. */
+  readonly failures?: LoadFailures | undefined
+}
+
+export interface LoadFailures {
+  readonly count: number
+  readonly latest: PageLoad
+  readonly latestAt: Micros
 }
 
 /** The errors that Chromium shows instead of a page. */
@@ -49,6 +59,8 @@ export interface PageLoad {
   readonly responder?: Responder | undefined
   /** The connection test's cause of a failure, and its advice. A real browser shows neither. */
   readonly cause?: string | undefined
+  /** Undefined unless the load failed because its `port-forward` had ended. */
+  readonly lostForward?: LostForward | undefined
   /** The certificate that the browser doesn't trust. */
   readonly certificate?: { readonly issuer: string; readonly names: readonly string[] }
   /** Whether the server asks for Basic authentication. */
@@ -56,6 +68,9 @@ export interface PageLoad {
   /** Whether the page has more styles and pictures than the limits allow. */
   readonly isIncomplete?: boolean
 }
+
+export const hasFailed = ({ status }: PageLoad): boolean =>
+  typeof status === 'string' || status >= 400
 
 export interface Responder {
   /** As `namespace/name`. */

@@ -116,6 +116,7 @@ function* serve(call: Call, pod: Pod, forwarded: readonly ForwardedPort[]): Task
     })
     if (isListening) {
       open++
+      env.onForward?.(pod, { local: port, remote })
       yield* call.print(`Forwarding from 127.0.0.1:${port} -> ${remote}\n`)
       yield* call.print(`Forwarding from [::1]:${port} -> ${remote}\n`)
     } else {

@@ -1,0 +1,47 @@
+import type { Pod } from '../../api/generated/core-v1'
+import { isPodActive } from '../../api/machinery/pod-phase'
+import { type KubeObject, keyOf } from '../../api/object'
+import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
+import type { LostForward, PortForward } from '../../lab/traffic/port-forward'
+import { newestMember } from '../etcd-members'
+import type { LabHost } from '../lab-program/lab-program'
+
+/** Follows the user's `kubectl port-forward` commands. It only observes. */
+export class PortForwards {
+  /** Keeps its identity until it changes. */
+  running: readonly PortForward[] = []
+  /** By local port, until another forward takes that. */
+  readonly lost = new Map<number, LostForward>()
+  readonly #lab: LabHost
+
+  constructor(lab: LabHost) {
+    this.#lab = lab
+  }
+
+  /** Returns the function to call with kubectl's error output when it exits. */
+  add(pod: KubeObject, localPort: number, podPort: number): (errors: string) => void {
+    const forward = { localPort, podPort, pod: keyOf(pod), podUid: pod.metadata.uid ?? '' }
+    this.running = [...this.running, forward]
+    this.lost.delete(localPort)
+    return (errors) => {
+      this.running = this.running.filter((one) => one !== forward)
+      if (!/error forwarding port|lost connection/.test(errors)) return
+      const isRefused = errors.includes(`failed to connect to localhost:${podPort} `)
+      const reason = this.#hasPodEnded(forward)
+        ? 'podEnded'
+        : isRefused
+          ? 'refused'
+          : 'disconnected'
+      this.lost.set(localPort, { ...forward, reason })
+    }
+  }
+
+  /** False if no etcd member runs. */
+  #hasPodEnded({ pod, podUid }: PortForward): boolean {
+    const stored = newestMember(this.#lab.sim, this.#lab.spec)?.peek(
+      storagePrefix('', 'pods') + pod,
+    )
+    const isAlive = (one: Pod) => one.metadata.uid === podUid && isPodActive(one)
+    return stored !== undefined && !stored.some(({ value }) => isAlive(value as Pod))
+  }
+}
