@@ -396,6 +396,7 @@ export class Cluster {
       sim,
       spec,
       requests: this.requestObserver,
+      localPorts: this.#machineDeps.publicAddresses.localPorts,
       lastWriter: () => this.#machineDeps.writes.lastMember,
       state: () => {
         const machines = this.#machineStates()

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Container } from '../api/generated/core-v1'
+import { dataDirectoryOf, isDataStore } from '../lab/calls/data-directory'
 import { findImage } from '../userland/images/catalogue'
-import { dataDirectoryOf, isDataStore } from './databases'
 
 const podOf = (image: string, mountPath?: string, more: Partial<Container> = {}) => ({
   containers: [

@@ -19,17 +19,20 @@ import type { Simulation } from '../../sim/simulation'
 import { type Micros, minutes } from '../../sim/time'
 import { peekSysctl } from '../../userland/linux/kernel'
 import { forwardingSysctls } from '../../userland/linux/sysctls'
+import type { LocalPorts } from '../../userland/net/local-ports'
 import { masterNames } from '../addresses'
 import { type RequestObserver, serviceRulesOf } from '../traffic/request-observer'
 import { runtimeOf } from './inspection'
 import { localImageAdvice } from './local-image-advice'
 import { containerLogTail, processLogTail } from './log-tails'
 import { leaderInspectors, programOf } from './programs'
+import { setupFacts } from './setup-facts'
 
 export interface MachinerySources {
   readonly sim: Simulation
   readonly spec: ClusterSpec
   readonly requests: RequestObserver
+  readonly localPorts: LocalPorts
 }
 
 /** The faults that interrupt no component. */
@@ -73,6 +76,7 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
   let disturbedAt: Micros | undefined
   return {
     state,
+    ...setupFacts(sim, sources.localPorts),
     hasRegistered: (id) => programOf<Kubelet>(sim.machine(id), 'kubelet')?.hasRegistered === true,
     isHosted: spec.hosted,
     repairsMasters: managedOf(spec) !== 'plain',

@@ -14,9 +14,11 @@ import { dependenciesReadyAt, dependencyVerdict } from './calls'
 import { commandFields, commandLineOf, mountedFiles, type PodContainer } from './containers'
 import { type DiagnosisContext, timeTolerance } from './context'
 import { type CrashReason, crashReasonOf } from './crash-reasons'
-import { lastWordsOf, shortenLine } from './log-lines'
+import { lastErrorIn, lastWordsOf, shortenLine } from './log-lines'
+import { deniedVolume } from './mounts'
 import { isAbout, probeFailure } from './probes'
 import { startErrorVerdict } from './starting-pods'
+import { unexpandedVerdict } from './unexpanded'
 import { fieldSource, stuck, waiting } from './verdict'
 
 /** A container that lasts this long between two ends works most of the time. */
@@ -122,7 +124,11 @@ function endingOf(
   if (!killer && (exitCode === 137 || exitCode === 143)) return undefined
   const probe = killer && probeFailure(context, container, killer)
   const output = context.machinery?.lastRun(pod, spec.name, 'exited')?.lastOutput ?? message
-  const known = probe ? undefined : crashReasonOf(output)
+  const unexpanded = !probe && unexpandedVerdict(context, container, lastErrorIn(output))
+  if (unexpanded) return { verdict: unexpanded, countMin: 1 }
+  const known = probe
+    ? undefined
+    : (deniedVolume(context, container, { exitCode, output }) ?? crashReasonOf(output))
   const isCertain = probe ? probe.isCertain : known && !known.mayPass
   const dependency =
     isCertain || (!probe && exitCode === 0) ? undefined : dependencyVerdict(context, container)
@@ -276,7 +282,7 @@ function plainEnding(
     container: spec.name,
     exitCode,
     isRepeated: true,
-    logLine: shortenLine(error ?? lastLine) || lastWordsOf(context, container),
+    logLine: (error ? shortenLine(error) : lastErrorIn(output)) ?? lastWordsOf(context, container),
   }
   const [, file] = /(\/\S+?):\d+\b/.exec(lastLine) ?? []
   const config = file === undefined ? undefined : configSource(context, container, file)

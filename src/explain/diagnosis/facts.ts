@@ -4,6 +4,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import type { RequestQueue } from '../../api/kubelet-stats'
 import type { ServerCall } from '../../lab/calls/call'
+import type { UnitBlock } from '../../lab/diagnosis/machine-causes'
 import type { LabState } from '../../lab/state'
 import type { RequestCount } from '../../lab/traffic/requests'
 import type { Micros } from '../../sim/time'
@@ -88,6 +89,14 @@ export interface Machinery {
   disturbedAt(): Micros
   /** `runtime` stands for the container runtime. Undefined if the process hasn't run. */
   process(machine: string, name: string): ProcessFacts | undefined
+  /** Undefined unless the process has a systemd unit that doesn't start at boot. */
+  blockedUnit(machine: string, process: string): { unit: string; block: UnitBlock } | undefined
+  /** The `host:port` that a running kubelet calls, and the machine with that host, if any. */
+  kubeletServer(machine: string): { address: string; machine: string | undefined } | undefined
+  /** The port mappings to a machine whose latest request was refused, in the last minute. */
+  refusedMappings(machine: string): readonly { hostPort: number; port: number }[]
+  /** Why no node can pull an image, even while all registries work. Undefined if one may get it. */
+  imageProblem(image: string): 'absent' | 'denied' | undefined
   /** Whether a master's API server runs with a serving certificate that has expired. */
   hasExpiredCertificate(master: string): boolean
   /** Whether `--controllers` leaves out a controller, such as `replicaset-controller`. */

@@ -16,6 +16,7 @@ import {
 } from './containers'
 import type { DiagnosisContext } from './context'
 import { readySince } from './ready-since'
+import { unexpandedVerdict } from './unexpanded'
 import { variableSource, variablesIn } from './variables'
 import { fieldSource, stuck, worst } from './verdict'
 
@@ -44,6 +45,8 @@ function callVerdict(
   const { pod, path } = container
   const { host, port, error, refusal } = call
   if (call.hasSucceeded) return undefined
+  const unexpanded = unexpandedVerdict(context, container, `${host} ${refusal ?? ''}`)
+  if (unexpanded) return unexpanded
   const meanings = resolveServiceHost(host, pod.metadata.namespace ?? '')
   const service =
     meanings
@@ -117,6 +120,10 @@ function loginVerdict(
   const password = variables.find((one) => /PASS/i.test(one.key))
   const isNameWrong = noun === 'database' || name?.endsWith('\n') || (!named && name !== 'root')
   const variable = isNameWrong ? named : password
+  // A password may have a dollar sign by chance, so only a whole reference counts.
+  const [reference] = /(?<==)\$[({]?\w+[)}]?$/.exec(variable?.line ?? '') ?? []
+  const unexpanded = unexpandedVerdict(context, container, reference)
+  if (unexpanded) return unexpanded
   const source = variable
     ? variableSource(context, container, variable)
     : context.podSource(pod, [...path, 'env'])

@@ -8,7 +8,10 @@ import type { DiagnosisContext } from './context'
 const quotedStartLength = 70
 const quotedEndLength = 130
 const errorWords =
-  /error|fatal|fail|can't|cannot|could ?n.t|unable|refused|denied|timed out|not found|bad |no response/i
+  /error|fatal|fail|can't|cannot|could ?n.t|unable|refused|denied|timed out|not found|bad |no response|no such|invalid|unrecognized|illegal|unknown (option|flag|command)|missing|exception/i
+/** What follows an error: stack frames, a usage text with its options, and hints. */
+const errorTrailer =
+  /^\s+(at |from |File "|-)|^\t|^usage:|^(try|see|run) .*help|^npm error A complete log/i
 
 export const shortenLine = (line: string): string =>
   shortenMiddle(line.trim(), quotedStartLength, quotedEndLength)
@@ -16,7 +19,8 @@ export const shortenLine = (line: string): string =>
 /** Returns the last line that reads like an error, or else the last line. Undefined if there is none. */
 export function lastErrorIn(log = ''): string | undefined {
   const lines = log.split('\n').filter((one) => /\w/.test(one))
-  const line = lines.findLast((one) => errorWords.test(one)) ?? lines.at(-1)
+  const messages = lines.filter((one) => !errorTrailer.test(one))
+  const line = messages.findLast((one) => errorWords.test(one)) ?? messages.at(-1) ?? lines.at(-1)
   // klog's header has the time, which would change the cause with every restart.
   return (
     line && shortenLine(line.replace(/^[IWEF]\d{4} .*?\] (?:"command failed" err="(.*)"$)?/, '$1'))

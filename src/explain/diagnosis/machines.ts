@@ -13,6 +13,7 @@ import { seconds } from '../../sim/time'
 import type { DiagnosisContext } from './context'
 import { controlPlaneOf, cutLink } from './control-plane'
 import { lastErrorIn } from './log-lines'
+import { kubeletServerVerdict, mappingRemark } from './node-setup'
 import { outlookOf, willHavePower } from './processes'
 import { slowAmong, slowInControlPlane, slowMachineRemark, slowSource } from './slow-machines'
 import { fieldSource, machineSource, ok, stuck, waiting, worst } from './verdict'
@@ -46,6 +47,7 @@ export function machineVerdict(context: DiagnosisContext, id: string): Verdict {
   return (
     worst([...others, own, pressureVerdict(context, context.node(id))]) ??
     drainRemark(context, id) ??
+    mappingRemark(context, id) ??
     slowMachineRemark(context, id) ??
     ok
   )
@@ -81,7 +83,7 @@ function findNodeTrouble(context: DiagnosisContext, id: string): Verdict | undef
   // Without a store nothing changes, so a pod isn't lost only because its kubelet reaches no API.
   if (store && !(machine.role === 'worker' && isIsolated(context, machine)))
     return local ?? (isReady(node) ? undefined : store)
-  const access = apiAccess(context, machine)
+  const access = apiAccess(context, machine) ?? kubeletServerVerdict(context, id)
   return worst([local, access]) ?? (isReady(node) ? undefined : reportedVerdict(context, id))
 }
 
@@ -104,6 +106,8 @@ function processVerdict(
 ): Verdict | undefined {
   const name = names.find((one) => outlookOf(context, machine, one) !== 'running')
   if (name === undefined) return undefined
+  const blocked = context.machinery?.blockedUnit(machine, name)
+  if (blocked) return stuck({ type: 'unitOff', machine, ...blocked }, machineSource(machine))
   const isReturning = outlookOf(context, machine, name) === 'returning'
   const process = context.machinery?.process(machine, name)
   // An API server fails its probes while its etcd member, or etcd's leader, is too slow.

@@ -3,8 +3,10 @@
 import type { Node, Pod } from '../../api/generated/core-v1'
 import { findCondition } from '../../api/machinery/conditions'
 import { matchesNodeAffinity } from '../../api/machinery/node-selector'
+import type { Obstacle } from '../../lab/diagnosis/causes'
 import type { FieldPath, Source, Verdict } from '../../lab/diagnosis/diagnosis'
 import { minutes, seconds } from '../../sim/time'
+import { groupBy } from '../../std/group-by'
 import { itemsAt } from '../references/reference'
 import { resourceFields } from './containers'
 import type { DiagnosisContext } from './context'
@@ -180,14 +182,27 @@ function absentNodeVerdict(
   ]
   const coming = nodes.find((node) => !isDown(node) && !isCordoned(node))
   if (coming) return roomWait(pod, `${nodeName(coming)} takes pods again`)
-  if (cordoned[0]) {
-    const source = fieldSource(cordoned[0], ['spec', 'unschedulable'])
-    return stuck({ type: 'needsNode', machines: cordoned.map(nodeName), why: 'cordoned' }, source)
+  const needed = cordoned[0] ? cordoned : down
+  if (!needed[0]) return undefined
+  const first = nodeName(needed[0])
+  const source = cordoned[0]
+    ? fieldSource(cordoned[0], ['spec', 'unschedulable'])
+    : (nodeTrouble(context, first)?.source ?? machineSource(first))
+  const suitable = new Set(suitableNodes(context, pod))
+  const obstacleOn = (node: Node): Obstacle => {
+    if (!matchesNodeAffinity(node, pod.spec)) return 'labels'
+    if (!suitable.has(node)) return lastingTaint(node, pod) ? 'taint' : 'volume'
+    if (isDown(node)) return 'unavailable'
+    if (isCordoned(node)) return 'cordoned'
+    const shortage = shortageOn(context, node, { pod, beside: 'all' })
+    return shortage ? ('port' in shortage ? 'port' : 'room') : 'placement'
   }
-  if (!down[0]) return undefined
-  const first = nodeName(down[0])
-  const source = nodeTrouble(context, first)?.source ?? machineSource(first)
-  return stuck({ type: 'needsNode', machines: down.map(nodeName), why: 'unavailable' }, source)
+  const all = new Set([...needed, ...context.objects.list<Node>('Node')])
+  const [own, ...others] = Array.from(groupBy([...all], obstacleOn), ([why, group]) => ({
+    why,
+    machines: group.map(nodeName),
+  }))
+  return stuck({ type: 'needsNode', count: 1, ...own!, others }, source)
 }
 
 function newNodeWait(context: DiagnosisContext, pod: Pod): Verdict | undefined {

@@ -2,6 +2,7 @@
 
 import type { Pod } from '../../api/generated/core-v1'
 import { hasCondition, isReady } from '../../api/machinery/conditions'
+import { crashLoopExit } from '../../api/machinery/container-restart'
 import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { keyOf } from '../../api/object'
 import type { Verdict } from '../../lab/diagnosis/diagnosis'
@@ -28,6 +29,8 @@ export interface PodFinding {
 
 /** A kubelet has removed a pod this long after its grace period. */
 const removalTime = seconds(15)
+/** The crashes that a pod's spec and status explain without its machine's logs. */
+const ownCrashes: readonly string[] = ['commandEnds', 'noProgram', 'outOfMemory']
 
 export function examinePod(context: DiagnosisContext, pod: Pod): PodFinding {
   const { nodeName } = pod.spec
@@ -58,10 +61,7 @@ function examineClosely(context: DiagnosisContext, pod: Pod): PodFinding {
   // A kubelet that restarts leaves its containers running.
   const isSpared = runs && trouble?.wait?.type === 'boot'
   if (trouble && !isSpared)
-    return found(
-      'lost',
-      worst([lostPodVerdict(context, pod, trouble), badImageVerdict(context, pod)])!,
-    )
+    return found('lost', lastingVerdict(context, pod) ?? lostPodVerdict(context, pod, trouble))
   if (pod.metadata.deletionTimestamp) return found('starting', stoppingVerdict(context, pod))
   if (runs) {
     const recurring = podContainers(pod).map((one) => !one.isInit && recurringVerdict(context, one))
@@ -73,12 +73,29 @@ function examineClosely(context: DiagnosisContext, pod: Pod): PodFinding {
   return found('starting', nodeName && api && own.state !== 'stuck' ? api : own)
 }
 
-/** Finds an image that a lost pod's replacement won't get either. */
-function badImageVerdict(context: DiagnosisContext, pod: Pod): Verdict | undefined {
-  return podContainers(pod)
-    .filter(({ status }) => status?.state?.waiting?.reason?.includes('Image'))
-    .map((container) => creationVerdict(context, container))
-    .find((verdict) => verdict?.state === 'stuck' && verdict.source?.type === 'object')
+/** Finds a mistake that would keep a lost pod from running on any machine. */
+function lastingVerdict(context: DiagnosisContext, pod: Pod): Verdict | undefined {
+  if (pod.metadata.deletionTimestamp) return undefined
+  const verdicts = podContainers(pod).map((container) => {
+    const { spec, path, status } = container
+    const { image = '', imagePullPolicy } = spec
+    if (status && crashLoopExit(pod, status)) {
+      const verdict = crashVerdict(context, container)
+      return ownCrashes.includes(verdict.cause?.type ?? '') ? verdict : undefined
+    }
+    const reported = creationVerdict(context, container)
+    if (reported || status?.imageID || imagePullPolicy === 'Never') return reported
+    // The machine failed before its kubelet could report the pull.
+    const problem = context.machinery?.imageProblem(image)
+    return (
+      problem &&
+      stuck({ type: 'image', image, problem }, context.podSource(pod, [...path, 'image']))
+    )
+  })
+  return [
+    ...verdicts,
+    pod.status?.phase === 'Pending' ? referenceVerdict(context, pod) : undefined,
+  ].find((verdict) => verdict?.state === 'stuck' && verdict.source?.type === 'object')
 }
 
 function unboundVerdict(context: DiagnosisContext, pod: Pod): Verdict {

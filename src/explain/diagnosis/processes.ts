@@ -30,6 +30,7 @@ export function outlookOf(context: DiagnosisContext, id: string, name: string): 
   if (machine.power !== 'on') return willHavePower(context, id) ? 'returning' : 'down'
   const process = machinery.process(id, name)
   if (process?.isRunning) return 'running'
+  if (machinery.blockedUnit(id, name)) return 'down'
   if (!process) return now < machine.since + bootTime && !machine.isReset ? 'returning' : 'down'
   const { startedAt, endedAt, hasFailed, willRestart } = process
   const settledAt = () => Math.max(machine.since, machinery.disturbedAt()) + settleTime

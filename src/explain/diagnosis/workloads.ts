@@ -9,12 +9,14 @@ import { controllerOf, type KubeObject } from '../../api/object'
 import { isStandIn } from '../../lab/calls/stand-in-images'
 import { areStaggered, type Counts, type Verdict } from '../../lab/diagnosis/diagnosis'
 import { seconds } from '../../sim/time'
+import { jsonEqual } from '../../std/json-equal'
 import { brokenCallVerdict } from './calls'
 import { podContainers } from './containers'
 import { type DiagnosisContext, timeTolerance } from './context'
 import { controlPlaneOf } from './control-plane'
 import { dropRemarks } from './dropped-requests'
 import { serverCallVerdict } from './failed-calls'
+import { dataRemark } from './mounts'
 import { overloadVerdict } from './overload'
 import { examinePod, type PodFinding } from './pods'
 import { refusalVerdict } from './refusals'
@@ -45,10 +47,20 @@ const isCrashing = ({ pod, standing }: PodFinding) =>
   standing === 'starting' &&
   podContainers(pod).some(({ status }) => status && crashLoopExit(pod, status))
 
+/** Whether a cause would remain after all machines have returned. */
+const outlastsFaults = ({ state, source, cause }: Verdict) =>
+  state === 'stuck' &&
+  (source ? source.type === 'object' && source.object.kind !== 'Node' : cause?.type === 'crashes')
+
 /** Returns the most serious of the pods' verdicts. One for lost pods counts all with the same fate. */
 export function podsVerdict(wanted: number, findings: readonly PodFinding[]): Verdict | undefined {
-  const verdict = worst(findings.map((one) => one.verdict))
+  const verdicts = findings.map((one) => one.verdict)
+  const verdict = worst(verdicts.filter(outlastsFaults)) ?? worst(verdicts)
   const cause = verdict?.cause
+  if (cause?.type === 'needsNode') {
+    const count = findings.filter((one) => jsonEqual(one.verdict.cause, cause)).length
+    return { ...verdict!, cause: { ...cause, count } }
+  }
   if (cause?.type !== 'podsLost') return verdict
   const lost = findings.flatMap(({ verdict: { cause: other } }) =>
     other?.type === 'podsLost' && other.fate === cause.fate ? other : [],
@@ -281,7 +293,8 @@ function servingVerdict(
     overloadVerdict(context, workload, pods) ??
     livenessRemark(context, pods) ??
     context.once(dropRemarks).get(workload) ??
-    rootPasswordRemark(context, pods[0])
+    rootPasswordRemark(context, pods[0]) ??
+    dataRemark(context, pods[0])
   )
 }
 

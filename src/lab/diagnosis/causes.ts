@@ -3,17 +3,23 @@
 
 import { capitalize, formatCount, formatList, pluralize } from '../explanations/words'
 import { type LostForward, lostForwardText } from '../traffic/port-forward'
+import { machineCauses } from './machine-causes'
 import { slownessCauses } from './slowness'
-import { type Names, names, namesMax, type Table, type Words } from './wording'
+import {
+  type Logged,
+  logText,
+  type Names,
+  names,
+  namesMax,
+  type On,
+  quote,
+  type Table,
+  type Words,
+} from './wording'
 
-type On = { readonly machine: string }
-/** `logLine` is undefined if the log is empty, or can't be read. */
-type Logged = { readonly logLine?: string | undefined }
 type In = { readonly container: string }
 
 const be = (all: Names) => pluralize(all.length, 'is')
-const quote = (message: string) => `“${message.replace(/\.\s*$/, '')}”`
-const logText = (line: string | undefined) => (line ? ` Its log has ${quote(line)}.` : '')
 
 interface QuorumFigures {
   readonly members: number
@@ -102,53 +108,6 @@ const controlPlaneCauses = {
     `The controller manager's flag --controllers turns the ${controller} controller off.`,
   ],
   noDns: () => ['no DNS', "DNS has no pods, so pods can't resolve any name."],
-} as const satisfies Table
-
-const machineCauses = {
-  off: ({ machine, isNodeReady }: On & { isNodeReady: boolean }) => [
-    'off',
-    `${machine} is off${isNodeReady ? ', but its Node is still Ready' : ''}.`,
-  ],
-  booting: ({ machine }: On) => ['starting', `${machine} is starting.`],
-  shuttingDown: ({ machine }: On) => ['shutting down', `${machine} is shutting down.`],
-  cutOff: ({ machine, isNodeReady }: On & { isNodeReady: boolean }) => [
-    'cut off',
-    `${machine} is cut off from the control plane${isNodeReady ? ', but its Node is still Ready' : ''}.`,
-  ],
-  linkCut: ({ machine, others }: On & { others: Names }) => [
-    'link cut',
-    `${machine} can't reach ${names(others, 'machine')}.`,
-  ],
-  /** `process` is such as `the kubelet`. */
-  processDown: (down: On & Logged & { process: string; isReturning: boolean }) => [
-    down.isReturning ? 'restarting' : 'stopped',
-    `${down.process.replace(/^the /, 'The ')} on ${down.machine} ${down.isReturning ? "isn't ready yet" : "isn't running"}.${logText(down.logLine)}`,
-  ],
-  noForwarding: ({ machine }: On) => [
-    'no IP forwarding',
-    `IP forwarding is off on ${machine}, so its pods get no packets from other machines.`,
-  ],
-  /** A remark. */
-  drainBlocked: ({ machine, budget }: On & { budget: string }) => [
-    'drain blocked',
-    `${machine} is cordoned. PodDisruptionBudget ${budget} allows no eviction of its pods.`,
-  ],
-  reset: ({ machine }: On) => ['reset', `${machine} is waiting for kubeadm join.`],
-  joining: ({ machine }: On) => ['joining', `${machine} is on, and its Node will be Ready soon.`],
-  noNode: ({ machine }: On) => ['no Node', `${machine} is on, but has no Node.`],
-  noMachine: ({ machine }: On) => ['no machine', `Node ${machine} has no machine anymore.`],
-  noPodNetwork: ({ machine }: On) => [
-    'no pod network',
-    `${machine} is NotReady without a pod network.`,
-  ],
-  notReady: ({ machine, message }: On & { message: string }) => [
-    'NotReady',
-    `${machine} is NotReady${message && `, with ${quote(message)}`}.`,
-  ],
-  pressure: ({ machine, condition }: On & { condition: string }) => [
-    condition,
-    `${machine} reports ${condition}.`,
-  ],
 } as const satisfies Table
 
 /** What becomes of the pods on a machine that is down. */
@@ -280,6 +239,39 @@ const workloadCauses = {
   ],
 } as const satisfies Table
 
+/** What keeps a pod off a node, as the predicates for one node and for several. */
+const obstacles = {
+  cordoned: ['is cordoned', 'are cordoned'],
+  unavailable: ['is unavailable', 'are unavailable'],
+  labels: ['has other labels', 'have other labels'],
+  taint: ['has a taint', 'have a taint'],
+  volume: ["can't reach the volume", "can't reach the volume"],
+  room: ['has no room', 'have no room'],
+  port: ['has the host port in use', 'have the host port in use'],
+  placement: ['would break a placement rule', 'would break a placement rule'],
+} as const
+export type Obstacle = keyof typeof obstacles
+type Rejected = { readonly machines: Names; readonly why: Obstacle }
+
+/** `others` are the remaining nodes, of which several with one obstacle are only counted. */
+function needsNodeText({
+  count,
+  others,
+  ...first
+}: Rejected & { count: number; others: readonly Rejected[] }): Words {
+  const clauses = [first, ...others].map(({ machines, why }, index) => {
+    const isPlural = machines.length > 1
+    const subject =
+      isPlural && index > 0 ? formatCount(machines.length, 'node') : names(machines, 'node')
+    return `${subject} ${obstacles[why][Number(isPlural)]}`
+  })
+  const reasons = clauses.length === 2 ? clauses.join(', and ') : formatList(clauses)
+  return [
+    `node ${first.why}`,
+    `${count > 1 ? `${count} pods are` : 'The pod is'} Pending because ${reasons}.`,
+  ]
+}
+
 const schedulingCauses = {
   scheduling: ({ pod }: { pod: string }) => ['Pending', `${pod} waits for the scheduler.`],
   awaitsRoom: ({ pod, what }: { pod: string; what: string }) => [
@@ -306,10 +298,7 @@ const schedulingCauses = {
     'taint not tolerated',
     `The pod fits only on ${names(machines, 'node')}, but doesn't tolerate the taint ${taint}.`,
   ],
-  needsNode: ({ machines, why }: { machines: Names; why: 'cordoned' | 'unavailable' }) => [
-    `node ${why}`,
-    `The pod is Pending because it needs ${machines.length > 1 ? 'one of ' : ''}${names(machines, 'node')}, which ${be(machines)} ${why}.`,
-  ],
+  needsNode: needsNodeText,
   /** `reasons` is a clause such as `3 nodes have its port in use`. */
   unschedulable: ({ reasons }: { reasons: string }) => [
     'no node fits',
@@ -417,6 +406,21 @@ const containerCauses = {
   rootPasswordNewline: ({ workload }: { workload: string }) => [
     'newline in password',
     `The root password of ${workload} ends in a newline, with which MongoDB creates no root user. Encode passwords with echo -n.`,
+  ],
+  /** A remark. `hidden` is the path of a mount that the image's own, deeper `VOLUME` covers. */
+  dataOffVolume: (data: {
+    workload: string
+    path: string
+    volume: string
+    hidden: string | undefined
+  }) => [
+    'data not on volume',
+    `The data of ${data.workload} is lost with its pod, because ${data.path} isn't on volume ${data.volume}.${data.hidden ? ` The image's own VOLUME covers that part of ${data.hidden}.` : ''}`,
+  ],
+  /** `holder` is a variable's name, `command` or `args`, and `reason` a clause. */
+  unexpanded: (text: { reference: string; holder: string; reason: string }) => [
+    'variable not expanded',
+    `${text.reference} in ${text.holder} isn't expanded, because ${text.reason}.`,
   ],
   probeDelay: ({ container, probe }: Omit<ProbeFigures, 'detail'>, when: string) => [
     'starting',

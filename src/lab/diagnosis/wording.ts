@@ -15,3 +15,10 @@ export const namesMax = 3
 
 export const names = (all: Names, noun: string) =>
   all.length > namesMax ? formatCount(all.length, noun) : formatList(all)
+
+export type On = { readonly machine: string }
+/** `logLine` is undefined if the log is empty, or can't be read. */
+export type Logged = { readonly logLine?: string | undefined }
+
+export const quote = (message: string) => `“${message.replace(/\.\s*$/, '')}”`
+export const logText = (line: string | undefined) => (line ? ` Its log has ${quote(line)}.` : '')

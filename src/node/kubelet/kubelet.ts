@@ -166,6 +166,10 @@ export class Kubelet implements Process, ShutdownInhibitor {
     return this.#options.configuration
   }
 
+  get server(): string {
+    return this.#options.server
+  }
+
   get hasRegistered(): boolean {
     return this.#nodeStatus.node.metadata.uid !== undefined
   }

@@ -195,7 +195,14 @@ export class Datapath implements Process, MachineHttp {
   ): Future<Reply> {
     const localPorts = isLoopbackHost(target.host) ? this.#options.localPorts : undefined
     const mapped = localPorts?.get(target.port)
-    if (mapped) return this.#startRequest(mapped.isInternal ? 'node' : 'internet', mapped, outgoing)
+    if (mapped) {
+      const reply = this.#startRequest(mapped.isInternal ? 'node' : 'internet', mapped, outgoing)
+      reply.onDone((one) => {
+        const isRefused = one.type === 'failed' && one.error.includes('refused')
+        mapped.refusedAt = isRefused ? this.#env.clock.wall() : undefined
+      })
+      return reply
+    }
     if (from === 'internet' && !localPorts) return this.#fromInternet(target, outgoing)
     const { host, port } = target
     const { payload, timeout, trace } = outgoing

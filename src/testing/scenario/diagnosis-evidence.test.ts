@@ -47,6 +47,14 @@ const probe = 'Probe: { httpGet: { path: /wp-login.php, port: 80 } }'
 const mongo = `image: "mongo:7", ${env('MONGO_INITDB_ROOT_', { USERNAME: 'a', PASSWORD: 'p\n' })}`
 const init = `initContainers: [{ name: hold, ${script('until wget -q web/up; do sleep 9; done')} }]`
 const liveness = 'livenessProbe: { exec: { command: [cat, /up] }, failureThreshold: 90 }'
+const hostPath = (name: string) =>
+  `volumes: [{ name: d, hostPath: { path: /srv/${name}, type: DirectoryOrCreate } }]`
+const mountAt = (path: string) => `volumeMounts: [{ name: d, mountPath: ${path} }]`
+const postgres = (path: string, values = {}) =>
+  `image: "postgres:16", ${env('', { POSTGRES_PASSWORD: 'p', ...values })}, ${mountAt(path)}`
+const asUser = (container: string) =>
+  `${container}, securityContext: { runAsUser: 1200 }, ${mountAt('/data')}`
+const denied = /stuck .*user 1200 .* on volume d.*hostPath.*runAsUser\]/
 
 const cases: readonly [name: string, container: string, RegExp, pod?: string][] = [
   ['sound', blog({}), /ok\n/],
@@ -64,6 +72,21 @@ const cases: readonly [name: string, container: string, RegExp, pod?: string][] 
   ['long', script(`echo ${'x'.repeat(300)} reason; false`), /stuck .*….* reason”/],
   ['waits', 'image: nginx', /stuck .*waits for “wget -q web\/up”.*404/, init],
   ['doomed', `image: nginx, ${liveness}`, /ok .*liveness probe.*90 failures/],
+  [
+    'module',
+    'image: "node:22-alpine", workingDir: /app, args: [node, ./a.js]',
+    /“Error: Cannot find module '\/app\/a.js'”/,
+  ],
+  ['late', blog({ HOST: '$(WORDPRESS_DB_X):3306', X: 'db' }), /stuck .*defined later.*env\[0\]/],
+  ['shell', blog({ HOST: '$STORE' }), /stuck .*shell's syntax.*env\[0\]/],
+  ['unset', blog({ PASSWORD: '$(PW)' }), /stuck .*no variable PW.*env\[2\]/],
+  ['argument', 'image: busybox, args: [sleep, $DELAY]', /stuck .*only \$\(DELAY\).*args\]/],
+  ['above', postgres('/var/lib/postgresql'), /ok .*lost.*VOLUME.*mountPath\]/, hostPath('a')],
+  ['beside', postgres('/data'), /ok .*data isn't on volume d\. \[/, hostPath('b')],
+  ['moved', postgres('/data', { PGDATA: '/data/pg' }), /ok\n/, hostPath('c')],
+  ['redirect', asUser(script('echo a > /data/a')), denied, hostPath('d')],
+  ['gnu', asUser(script('mkdir /data/a', 'debian')), denied, hostPath('d')],
+  ['elsewhere', asUser(script('touch /etc/a')), /stuck .*Its log has/, hostPath('d')],
   ['mongo', mongo, /ok .*newline.*env\[1\]/],
 ]
 

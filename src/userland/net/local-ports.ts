@@ -4,6 +4,8 @@ export interface LocalPortTarget {
   readonly port: number
   /** Whether `host` is a cluster IP, which only a tunnel through a node can reach. */
   readonly isInternal?: boolean
+  /** The wall-clock time of the latest request, if it was refused. Only the diagnosis reads it. */
+  refusedAt?: number | undefined
 }
 
 /** kind's port mappings and minikube's tunnels, by local port. */

@@ -2,10 +2,10 @@
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { Container, PodSpec } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
+import { dataDirectoryOf } from '../../lab/calls/data-directory'
 import { formatList } from '../../lab/explanations/words'
 import { groupBy } from '../../std/group-by'
 import { withField } from '../../std/plain-object'
-import { dataDirectoryOf } from '../databases'
 import type { Change, Manifest, TestedWorkload } from '../report'
 
 export interface FieldEdit {

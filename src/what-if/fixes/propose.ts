@@ -1,8 +1,9 @@
 // Decides which changes are worth measuring, and what to say where none would be true for real programs.
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { PodSpec } from '../../api/generated/core-v1'
+import { dataDirectoryOf, isDataStore } from '../../lab/calls/data-directory'
 import { shortRepository } from '../../lab/calls/stand-in-images'
-import { dataDirectoryOf, isDataStore, type Store } from '../databases'
+import type { Store } from '../databases'
 import type { Change, ChangeKind, Flaw, Report, TestedWorkload, WeakSpot } from '../report'
 import { findDataOnEmptyDir } from '../trials/data/empty-dir'
 import { containerAt } from './changes'

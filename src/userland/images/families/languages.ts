@@ -1,3 +1,4 @@
+import { joinPath } from '../../../std/go-path'
 import { newDirectory, newLink, newProgram } from '../../files/node'
 import { defaultPath } from '../../shell/execute'
 import { programsIn } from '../bases/base'
@@ -31,8 +32,8 @@ export function python(tag: ImageTag): ImageContents {
     codeFlag: '-c',
     banner: `Python ${version} (main, Nov 18 2025, 05:56:04) [GCC 14.2.0] on linux\nType "help", "copyright", "credits" or "license" for more information.\n`,
     prompt: '>>> ',
-    missing: (path) => [
-      `python3: can't open file '/${path.replace(/^\//, '')}': [Errno 2] No such file or directory\n`,
+    missing: (_, path) => [
+      `python3: can't open file '${path}': [Errno 2] No such file or directory\n`,
       2,
     ],
   })
@@ -66,8 +67,8 @@ function node(tag: ImageTag): ImageContents {
     codeFlag: '-e',
     banner: `Welcome to Node.js v${version}.\nType ".help" for more information.\n`,
     prompt: '> ',
-    missing: (path) => [
-      `node:internal/modules/cjs/loader:1424\n  throw err;\n  ^\n\nError: Cannot find module '${path.startsWith('/') ? path : `/${path}`}'\n    at node:internal/main/run_main_module:36:49 {\n  code: 'MODULE_NOT_FOUND',\n  requireStack: []\n}\n\nNode.js v${version}\n`,
+    missing: (_, path) => [
+      `node:internal/modules/cjs/loader:1424\n  throw err;\n  ^\n\nError: Cannot find module '${joinPath(path)}'\n    at node:internal/main/run_main_module:36:49 {\n  code: 'MODULE_NOT_FOUND',\n  requireStack: []\n}\n\nNode.js v${version}\n`,
       1,
     ],
   })

@@ -1,5 +1,6 @@
 import type { Task } from '../../../sim/task'
 import { textOf } from '../../../std/bytes'
+import { absolute } from '../../files/walk'
 import type { Process, Program } from '../../shell/process'
 import { readAll } from '../../shell/streams'
 import { newLineReader } from '../servers/lines'
@@ -17,7 +18,7 @@ export interface InterpreterOptions {
   readonly banner: string
   readonly prompt: string
   /** Returns the interpreter's error message and exit code for a script file that doesn't exist. */
-  readonly missing: (path: string) => readonly [text: string, code: number]
+  readonly missing: (path: string, absolutePath: string) => readonly [text: string, code: number]
 }
 
 /**
@@ -50,7 +51,7 @@ export function interpreter(options: InterpreterOptions): Program {
     const script = language === 'node' && !process.files.exists(path) ? `${path}.js` : path
     const read = process.files.read(script)
     if (read.ok) return yield* runCode(process, textOf(read.value), language)
-    const [text, code] = options.missing(path)
+    const [text, code] = options.missing(path, absolute(process.files.cwd.replace(/\/$/, ''), path))
     yield* process.errors.write(text)
     return code
   }

@@ -1,6 +1,6 @@
 // Guesses from a manifest whether a program keeps data on an emptyDir.
 import type { PodSpec } from '../../../api/generated/core-v1'
-import { mountsOf } from '../../databases'
+import { mountsOf } from '../../../lab/calls/data-directory'
 
 const dataWord = /(^|[/_.-])((pg|app)?data(dir|base)?|db|storage|media|uploads?)($|[/_.-])/i
 const scratchWord = /cache|(^|[/_.-])(te?mp|scratch|logs?|run|sockets?|shm|shared)($|[/_.-])/i

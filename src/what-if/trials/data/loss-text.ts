@@ -1,5 +1,6 @@
 import type { PodSpec } from '../../../api/generated/core-v1'
-import { type DataDirectory, type DataLoss, mountsOf } from '../../databases'
+import { type DataDirectory, mountsOf } from '../../../lab/calls/data-directory'
+import type { DataLoss } from '../../databases'
 
 interface Layout {
   /** Undefined if it isn't known, in which case the container has no lasting volume. */

@@ -2,25 +2,24 @@
 import type { Container, PersistentVolume, Pod, Secret } from '../../../api/generated/core-v1'
 import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { serviceSelects } from '../../../api/machinery/service-selector'
-import { databasePorts } from '../../../lab/calls/protocol-ports'
-import { mountedFilesOf, variablesOf } from '../../../lab/calls/settings'
-import { isStandIn } from '../../../lab/calls/stand-in-images'
-import { isSystemNamespace } from '../../../lab/spec/system-namespaces'
-import { groupBy } from '../../../std/group-by'
 import {
-  type DataLoss,
   defaultDirectory,
   isBitnami,
   isWithin,
   locateData,
   mountsOf,
   type Server,
-  type Store,
   settingOf,
   settingsText,
-} from '../../databases'
+} from '../../../lab/calls/data-directory'
+import { databasePorts } from '../../../lab/calls/protocol-ports'
+import { mountedFilesOf, variablesOf } from '../../../lab/calls/settings'
+import { isStandIn } from '../../../lab/calls/stand-in-images'
+import { findServer, isClient } from '../../../lab/calls/store-products'
+import { isSystemNamespace } from '../../../lab/spec/system-namespaces'
+import { groupBy } from '../../../std/group-by'
+import type { DataLoss, Store } from '../../databases'
 import { nameOf } from '../../report'
-import { findServer, isClient } from '../../store-products'
 import { type AppObjects, workloadIdOf } from '../app-objects'
 import { explainLoss } from './loss-text'
 import { clientScripts, fileScripts, type Scripts } from './scripts'

@@ -1,6 +1,8 @@
 // The shell scripts that write and read a record inside a store's container.
+
+import { type Server, settingOf } from '../../../lab/calls/data-directory'
 import { formatCommandLine } from '../../../std/command-line'
-import { type Server, type Store, settingOf } from '../../databases'
+import type { Store } from '../../databases'
 
 /** `read` prints the value if the record exists, and fails only if that can't be determined. */
 export interface Scripts {

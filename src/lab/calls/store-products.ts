@@ -1,8 +1,8 @@
 // Recognizes a container as a database, a broker or a cache.
 
-import type { Container } from '../api/generated/core-v1'
-import { type ProductFacts, products } from '../lab/calls/products'
-import { shortRepository } from '../lab/calls/stand-in-images'
+import type { Container } from '../../api/generated/core-v1'
+import { type ProductFacts, products } from './products'
+import { shortRepository } from './stand-in-images'
 
 export type Product = ProductFacts & { readonly names: string; readonly port: number }
 

@@ -1,0 +1,78 @@
+// The causes of a machine's entry.
+
+import { type Logged, logText, type Names, names, type On, quote, type Table } from './wording'
+
+/** Why systemd doesn't start a unit at boot. */
+export type UnitBlock = 'disabled' | 'masked'
+
+export const machineCauses = {
+  off: ({ machine, isNodeReady }: On & { isNodeReady: boolean }) => [
+    'off',
+    `${machine} is off${isNodeReady ? ', but its Node is still Ready' : ''}.`,
+  ],
+  booting: ({ machine }: On) => ['starting', `${machine} is starting.`],
+  shuttingDown: ({ machine }: On) => ['shutting down', `${machine} is shutting down.`],
+  cutOff: ({ machine, isNodeReady }: On & { isNodeReady: boolean }) => [
+    'cut off',
+    `${machine} is cut off from the control plane${isNodeReady ? ', but its Node is still Ready' : ''}.`,
+  ],
+  linkCut: ({ machine, others }: On & { others: Names }) => [
+    'link cut',
+    `${machine} can't reach ${names(others, 'machine')}.`,
+  ],
+  /** `process` is such as `the kubelet`. */
+  processDown: (down: On & Logged & { process: string; isReturning: boolean }) => [
+    down.isReturning ? 'restarting' : 'stopped',
+    `${down.process.replace(/^the /, 'The ')} on ${down.machine} ${down.isReturning ? "isn't ready yet" : "isn't running"}.${logText(down.logLine)}`,
+  ],
+  unitOff: ({ machine, unit, block }: On & { unit: string; block: UnitBlock }) => [
+    `${unit} ${block}`,
+    `The ${unit} service on ${machine} isn't running. It is ${block}, so ${block === 'masked' ? 'nothing can' : "a reboot doesn't"} start it.`,
+  ],
+  /** `master` is undefined if the address isn't that of a master's API server. */
+  kubeletServer: ({ machine, address, master }: On & { address: string; master?: string }) => [
+    'API unreachable',
+    master
+      ? `The kubelet on ${machine} can't reach the API on ${master}, the only server in its kubelet.conf.`
+      : `The kubelet on ${machine} finds no API server at ${address}, the address in its kubelet.conf.`,
+  ],
+  /** A remark. `meant` is the Service that the mapping was probably made for. */
+  deadMapping: ({
+    machine,
+    hostPort,
+    port,
+    meant,
+  }: On & {
+    hostPort: number
+    port: number
+    meant: { service: string; nodePort: number | undefined } | undefined
+  }) => [
+    `nothing on port ${port}`,
+    `A port mapping leads from localhost:${hostPort} to port ${port} of ${machine}, where nothing listens.${meant ? ` Service ${meant.service} has ${meant.nodePort ? `the node port ${meant.nodePort}` : 'no node port'}.` : ''}`,
+  ],
+  noForwarding: ({ machine }: On) => [
+    'no IP forwarding',
+    `IP forwarding is off on ${machine}, so its pods get no packets from other machines.`,
+  ],
+  /** A remark. */
+  drainBlocked: ({ machine, budget }: On & { budget: string }) => [
+    'drain blocked',
+    `${machine} is cordoned. PodDisruptionBudget ${budget} allows no eviction of its pods.`,
+  ],
+  reset: ({ machine }: On) => ['reset', `${machine} is waiting for kubeadm join.`],
+  joining: ({ machine }: On) => ['joining', `${machine} is on, and its Node will be Ready soon.`],
+  noNode: ({ machine }: On) => ['no Node', `${machine} is on, but has no Node.`],
+  noMachine: ({ machine }: On) => ['no machine', `Node ${machine} has no machine anymore.`],
+  noPodNetwork: ({ machine }: On) => [
+    'no pod network',
+    `${machine} is NotReady without a pod network.`,
+  ],
+  notReady: ({ machine, message }: On & { message: string }) => [
+    'NotReady',
+    `${machine} is NotReady${message && `, with ${quote(message)}`}.`,
+  ],
+  pressure: ({ machine, condition }: On & { condition: string }) => [
+    condition,
+    `${machine} reports ${condition}.`,
+  ],
+} as const satisfies Table
