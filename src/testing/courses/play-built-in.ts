@@ -16,7 +16,7 @@ import { type LoadedLesson, loadedLessons } from './lesson-texts'
 import { playLesson } from './play-lesson'
 import playedTexts from './played-texts.json'
 import { writeEntry } from './record-revision'
-import { watchResults } from './watch-results'
+import { watchHiddenVisits, watchResults } from './watch-results'
 
 /** The number of `shard-N.test.ts` files. Vitest runs files in parallel, but not their tests. */
 const shardCount = 4
@@ -56,10 +56,14 @@ async function expectToPass(lesson: LessonCase, seed: number): Promise<void> {
   const [, challenge] = /fix-it\/(\d+)-/.exec(path) ?? []
   let causes: readonly (string | undefined)[] | undefined
   const unexplained = new Set<string>()
+  const [parsed, hiddenFailures] = [parseValidLesson(text), new Set<string>()]
   const lastChecks = new WeakMap<Cluster, () => void>()
   const onClose = ({ cluster }: Engine) => lastChecks.get(cluster)?.()
   const onStepBegin = ({ cluster }: Engine) => {
-    if (!lastChecks.has(cluster)) lastChecks.set(cluster, watchResults(cluster, unexplained))
+    if (!lastChecks.has(cluster)) {
+      lastChecks.set(cluster, watchResults(cluster, unexplained))
+      watchHiddenVisits(cluster, parsed, hiddenFailures)
+    }
     if (challenge) causes ??= cluster.diagnose().entries.map(({ cause }) => cause?.type)
   }
   const options = { onEvent, seeds: [seed], playsOnlyFirstSolutions }
@@ -71,6 +75,7 @@ async function expectToPass(lesson: LessonCase, seed: number): Promise<void> {
     [...unexplained],
     'DG15: every write ends in an effect, a cause or neither, and says so',
   ).toEqual([])
+  expect([...hiddenFailures], 'No visit fails before a step shows Visitors').toEqual([])
   expect(playCount).toBeGreaterThan(0)
   const id = loadedLessons.find((loaded) => loaded.path === path)?.id
   // The player paces a story by its own speeds.
@@ -80,7 +85,7 @@ async function expectToPass(lesson: LessonCase, seed: number): Promise<void> {
   }
   const letters = [...letterByLine.values()].join('')
   if (id === undefined || !/\w/.test(letters)) return
-  const entry = [revisionOf(parseValidLesson(text)), letters]
+  const entry = [revisionOf(parsed), letters]
   expect(answers, 'Update src/lessons/predictions/answers.json').toMatchObject({ [id]: entry })
 }
 

@@ -1,10 +1,23 @@
 import type { Cluster } from '../../cluster/cluster'
+import type { Lesson } from '../../lessons/format/lesson'
 import { seconds } from '../../sim/time'
 import { EffectRules } from '../checkers/effect-rules'
 import { InvariantReporter, Violation } from '../checkers/reporter'
 
 /** A write that starts nothing has its result by then. */
 const settleTime = seconds(3)
+
+/** Adds the title of each step in which a visit fails before the lesson has shown Visitors. */
+export function watchHiddenVisits(cluster: Cluster, { steps }: Lesson, titles: Set<string>): void {
+  const firstShown = steps.findIndex(
+    ({ show }) => !show?.focus[0] || show.focus.some(({ type }) => type === 'visitors'),
+  )
+  cluster.visitListeners.add(({ failure, isLoad }) => {
+    const index = cluster.stepStatuses?.at(-1)?.step
+    if (failure && !isLoad && index !== undefined && (firstShown < 0 || index < firstShown))
+      titles.add(steps[index]!.title)
+  })
+}
 
 /**
  * Checks rule DG15 before each typed line of a play, and adds what breaks it to `faults`. Returns a
