@@ -6,6 +6,7 @@ import { bindKeys, shortcutHandler } from '../commands/keys'
 import { useCapability } from '../session/capabilities'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage, useSession } from '../session/owners/contexts'
+import { useLab } from '../session/sources/hooks'
 import { useTypeScale } from '../session/view/presenter-mode'
 import { xrayStore } from '../session/view/xray-state'
 import { Cards } from './cards/cards'
@@ -51,6 +52,7 @@ export default function MachinesStage() {
   )
 }
 
+const ForwardWires = lazyComponent(() => import('./wires/forward-wires'))
 const Overview = lazyComponent(() => import('./overview/overview'))
 const OverviewMinimap = lazyComponent(() => import('./overview/overview-minimap'))
 
@@ -141,6 +143,7 @@ function CardLayer() {
 
 function CardsAndWires() {
   const mounted = useMountedParts()
+  const hasForwards = useLab((state) => !!state?.portForwards, [])
   const { width, height, tiers, rows } = useStageContext().layout
   return (
     <div className={rows ? 'rows contents' : 'contents'} data-slim={rows?.isSlim || undefined}>
@@ -150,6 +153,7 @@ function CardsAndWires() {
       <HeartbeatLines />
       <EntranceWires />
       <TrafficWires mounted={mounted} />
+      <Suspense>{hasForwards && <ForwardWires />}</Suspense>
       <Cards mounted={mounted} />
       <FaultWires />
       <PodLayer mounted={mounted} />

@@ -93,7 +93,7 @@ interface WireRun {
 }
 
 /** Routes from a cell or machine down to the channel, around the notes, disks and cards below it. */
-function descend(
+export function descend(
   layout: StageLayout,
   {
     rect,

@@ -2,6 +2,7 @@ import './visitors-card.css'
 import { ChevronDown, CircleX, Clock, TriangleAlert, Users } from 'lucide-react'
 import { Suspense, useMemo, useState } from 'react'
 import type { TrafficState } from '../../../lab/state'
+import { hasFailed } from '../../../lab/traffic/browser'
 import { Button } from '../../base/controls/button'
 import { MenuButton } from '../../base/controls/menu-button'
 import { lazyComponent } from '../../base/loading/lazy-component'
@@ -25,7 +26,7 @@ import {
 } from '../../kinds/traffic/visitors'
 import { useRun, useSession } from '../../session/owners/contexts'
 import { deriveAsIs } from '../../session/sources/derive'
-import { useValue } from '../../session/sources/hooks'
+import { useLab, useValue } from '../../session/sources/hooks'
 import { lessonTabStore } from '../../session/teaching/lesson-tab'
 import { spoilersStore } from '../../session/teaching/spoilers'
 import { isBrowserOpenOf } from '../../session/view/browser-state'
@@ -50,7 +51,9 @@ export function VisitorsCard() {
   const [preview, setPreview] = useState<number>()
   const stream = shownStream(session)
   const visit = stream ?? nextVisit(session)
-  const idleText = useValue(isBrowserOpenOf(session)) ? 'Only you' : 'No requests'
+  const hasLoadFailed = useLab((state) => state?.browser?.loads.slice(-1).some(hasFailed), [])
+  const ownText = hasLoadFailed ? 'Load failed' : 'Only you'
+  const idleText = useValue(isBrowserOpenOf(session)) ? ownText : 'No requests'
   const isGone = useIsAddressGone(stream)
   if (!visit) return null
   // Whether the front door works shows in the visits themselves, a moment later.

@@ -1,0 +1,53 @@
+import { centre, type Point, type Rect } from '../../base/rect'
+import { MARGIN } from '../layout/sizes'
+import type { StageLayout } from '../layout/stage-layout'
+import { descend, type WireEnd } from '../layout/traffic-wires'
+
+const [ABOVE_YOU, BELOW_WORKERS] = [2.5, 1.5]
+/** The width of “port-forward”, with some wire on both sides. */
+const LABEL_ROOM = 110
+
+interface ForwardPath {
+  readonly points: readonly Point[]
+  /** The middle of its label. Undefined if the top row has no room for one. */
+  readonly labelAt: Point | undefined
+}
+
+/** Routes a port-forward from the user's card along the stage's margin, past all Services, to a pod. */
+export function forwardPath(
+  layout: StageLayout,
+  you: Rect,
+  pod: WireEnd & { readonly machine: Rect },
+): ForwardPath {
+  const { rect, machine } = pod
+  const isOnMaster = machine.y < layout.waiting.y
+  const rows = isOnMaster ? undefined : layout.rows
+  const isLeft = !isOnMaster || centre(machine).x < layout.width / 2
+  const margin = isLeft ? MARGIN / 2 : layout.width - MARGIN / 2
+  const { points, labelAt } = toMargin(layout, you, margin)
+  const below = { x: centre(rect).x, y: rect.y + rect.height }
+  const level = isOnMaster ? machine.y : layout.channelTop + BELOW_WORKERS
+  const fromPod = rows
+    ? [below, { ...below, y: Math.min(below.y + rows.wireDrop, rows.foot.y) }]
+    : descend(layout, { ...pod, side: 'right' }, { track: { index: 0, count: 1 }, level })
+  return {
+    points: [...points, { x: margin, y: fromPod.at(-1)!.y }, ...fromPod.toReversed()],
+    labelAt,
+  }
+}
+
+/** Leaves the user's card sideways if nothing is there, and otherwise runs above the top row. */
+function toMargin(layout: StageLayout, you: Rect, margin: number): ForwardPath {
+  const { x, y } = centre(you)
+  const label = layout.workerMasters ? undefined : layout.controlLabel
+  const isBlocked = [...layout.machines.values(), layout.provider, layout.curtain, label].some(
+    (one) => one && one !== you && one.y < y && y < one.y + one.height && one.x < x === margin < x,
+  )
+  const start = isBlocked ? { x, y: you.y } : { x: margin < x ? you.x : you.x + you.width, y }
+  const level = isBlocked ? you.y - ABOVE_YOU : y
+  const hasRoom = !isBlocked && Math.abs(start.x - margin) >= LABEL_ROOM
+  return {
+    points: [start, { x: start.x, y: level }, { x: margin, y: level }],
+    labelAt: hasRoom ? { x: (start.x + margin) / 2, y } : undefined,
+  }
+}
