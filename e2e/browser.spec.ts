@@ -53,7 +53,9 @@ test('a page follows its ConfigMap, a rollout and a dead worker', async ({ page 
   await playground.advance('35s')
   await expect(marks('×')).not.toHaveCount(0)
   await playground.advance('1m')
-  await expect(marks('1')).toHaveCount(20)
+  const suffix = (await panel.getAttribute('data-pod'))!.slice(-5, -3)
+  await expect(marks(suffix)).toHaveCount(20)
+  await expect(page.getByTestId('browser-failures')).toHaveText(/\d+ failed/)
 
   await playground.run(
     'kubectl set env deploy/web A=1; sleep 0.2; kubectl rollout pause deploy/web',
@@ -82,13 +84,17 @@ test('a port-forward stays with its pod, and an Ingress reports its errors', asy
   await expectStatus('200')
   await expect(page.getByTestId('terminal-screen')).toContainText('port-forward service/web')
   const pod = await panel.getAttribute('data-pod')
+  await expect(page.getByTestId('forward-wire')).toHaveAttribute('data-pod', `default/${pod}`)
   await panel.getByText('Keep reloading').click()
   await playground.advance('20s')
   await playground.run(
     `test $(kubectl logs ${pod} | grep -c Mozilla) -gt 20 && kubectl delete pod ${pod}`,
   )
   await playground.advance('5s')
-  await expect(panel).toContainText('ends with its pod')
+  await expect(panel).toContainText('ended with its pod')
+  await expect(page.getByTestId('narrator')).toContainText('Your port-forward ended with its pod.')
+  await expect(page.getByTestId('forward-wire')).toHaveCount(0)
+  await expect(page.getByTestId('visitors')).toContainText('Load failed')
   await expect(page.getByTestId('terminal-screen')).toContainText('lost connection to pod')
 
   await playground.run('kubectl create ingress shop --class=nginx --rule=shop.test/=web:80')

@@ -2,7 +2,12 @@ import { Copy } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { splitKey } from '../../api/object'
 import { shortenPodNames } from '../../lab/explanations/pod-names'
-import type { BrowserState, PageLoad, Responder } from '../../lab/traffic/browser'
+import {
+  type BrowserState,
+  hasFailed,
+  type PageLoad,
+  type Responder,
+} from '../../lab/traffic/browser'
 import { pageResourcesMax } from '../../lab/traffic/web-page'
 import { IconButton } from '../base/controls/icon-button'
 import { goTo } from '../commands/go-to'
@@ -11,7 +16,7 @@ import { Spotlight } from '../marks/spotlight'
 import { useSession } from '../session/owners/contexts'
 import { useLab, useObject } from '../session/sources/hooks'
 import { PAGE_SIZE_TEXT } from './error-page'
-import { countMarks, hasFailed, loadMarks } from './load-marks'
+import { countMarks, loadMarks } from './load-marks'
 
 /** A shorter load shows no “Loading…”, which would flicker once a second. */
 const SLOW_LOAD_MS = 400
@@ -25,7 +30,8 @@ interface Props {
 }
 
 /** The status of the latest load, the pod that responded, and a strip of the last loads. */
-export function BrowserFoot({ browser: { loads, isLoading, keepsReloading }, isExplained }: Props) {
+export function BrowserFoot({ browser, isExplained }: Props) {
+  const { loads, isLoading, keepsReloading } = browser
   const load = loads.at(-1)
   const { page } = useSession()
   const pod = load?.responder?.pod
@@ -70,7 +76,7 @@ export function BrowserFoot({ browser: { loads, isLoading, keepsReloading }, isE
             onClick={() => copyName(page, splitKey(pod).name)}
           />
         )}
-        {isExplained && loads.length > 1 && <LoadStrip loads={loads} />}
+        {isExplained && loads.length > 1 && <LoadStrip {...browser} />}
       </div>
       {isExplained && <StripLegend loads={loads} />}
     </div>
@@ -111,15 +117,14 @@ function FromPod({ pod: key, node }: Responder) {
   )
 }
 
-/** The latest load is on the right. Those that don't fit wrap out of sight. */
-function LoadStrip({ loads }: { readonly loads: readonly PageLoad[] }) {
+/** The latest load is on the right. Those that don't fit wrap out of sight, but the failures' tile stays. */
+function LoadStrip({ loads, failures }: BrowserState) {
   const marks = loadMarks(loads)
   const summary = countMarks(marks).map(({ count, label }) => `${count} × ${label}`)
-  const hasRevisions = marks.some(({ text }) => /\d/.test(text))
   return (
     <>
       <span aria-hidden className="-mr-2 ml-auto text-xs text-muted @max-[420px]:hidden">
-        {hasRevisions && 'Revision'}
+        {marks.find(({ heading }) => heading)?.heading}
       </span>
       <div
         role="img"
@@ -134,6 +139,16 @@ function LoadStrip({ loads }: { readonly loads: readonly PageLoad[] }) {
           </span>
         ))}
       </div>
+      {failures && (
+        <span
+          className="load-mark -ml-1"
+          data-tone="failed"
+          data-testid="browser-failures"
+          title={`The latest failed with ${failures.latest.status}. ${failures.latest.cause ?? ''}`}
+        >
+          {failures.count} failed
+        </span>
+      )}
     </>
   )
 }

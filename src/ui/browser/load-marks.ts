@@ -1,4 +1,8 @@
-import type { PageLoad } from '../../lab/traffic/browser'
+import { splitKey } from '../../api/object'
+import { shortenPodNames } from '../../lab/explanations/pod-names'
+import { hasFailed, type PageLoad } from '../../lab/traffic/browser'
+
+const SUFFIX_LENGTH_MIN = 2
 
 export interface LoadMark {
   readonly id: number
@@ -6,19 +10,29 @@ export interface LoadMark {
   readonly tone: 'failed' | 'earlier' | 'latest'
   /** What the mark stands for, such as `web, revision 2`. */
   readonly label: string
+  /** What `text` identifies. Undefined for a sign, or a workload's letter. */
+  readonly heading?: 'Pod' | 'Revision'
 }
 
-export const hasFailed = ({ status }: PageLoad): boolean =>
-  typeof status === 'string' || status >= 400
+/** Returns a pod's ordinal, or as much of its name's suffix as tells it from the others. */
+function podText(pod: string, all: readonly string[]): string {
+  const start = pod.lastIndexOf('-') + 1
+  let end = /-\d{1,4}$/.test(pod) ? pod.length : start + SUFFIX_LENGTH_MIN
+  while (end < pod.length && all.some((one) => one !== pod && one.startsWith(pod.slice(0, end))))
+    end++
+  return pod.slice(start, end)
+}
 
 /**
- * Returns a mark for each load. It has the revision's number, or a letter for each workload if several
- * responded, because a canary's revisions count from 1 too.
+ * Returns a mark for each load. It identifies the pod, or the revision if several responded. Several
+ * workloads get a letter each, because a canary's revisions count from 1 too.
  */
 export function loadMarks(loads: readonly PageLoad[]): readonly LoadMark[] {
   const responders = loads.flatMap((load) => (hasFailed(load) ? [] : (load.responder ?? [])))
   const workloads = [...new Set(responders.map(({ workload }) => workload))].sort()
   const latest = Math.max(...responders.map(({ revision = 0 }) => revision))
+  const hasRevisions = responders.some(({ revision = latest }) => revision < latest)
+  const pods = responders.map(({ pod }) => splitKey(pod).name)
   return loads.map((load): LoadMark => {
     const { id, status, responder } = load
     if (hasFailed(load)) return { id, text: '×', tone: 'failed', label: `failed with ${status}` }
@@ -29,8 +43,21 @@ export function loadMarks(loads: readonly PageLoad[]): readonly LoadMark[] {
       const text = String.fromCharCode('A'.charCodeAt(0) + index)
       return { id, text, tone: index % 2 ? 'latest' : 'earlier', label: workload }
     }
-    const label = revision ? `${workload}, revision ${revision}` : workload
-    return { id, text: `${revision || '✓'}`, tone: revision < latest ? 'earlier' : 'latest', label }
+    const { name } = splitKey(responder.pod)
+    const mark = {
+      id,
+      tone: revision < latest ? 'earlier' : 'latest',
+      label: shortenPodNames(name),
+    } as const
+    if (hasRevisions && revision)
+      return {
+        ...mark,
+        text: `${revision}`,
+        label: `${workload}, revision ${revision}`,
+        heading: 'Revision',
+      }
+    if (hasRevisions || name === workload) return { ...mark, text: '✓' }
+    return { ...mark, text: podText(name, pods), heading: 'Pod' }
   })
 }
 
