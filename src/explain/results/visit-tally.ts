@@ -72,13 +72,17 @@ export class VisitTally {
   /** What it has counted: `request` stands for both. Undefined before the first. */
   #noun: 'visit' | 'load' | 'request' | undefined
   #longestVisit: Micros = 0
+  /** How long the latest load took, if it failed and took longer than a failure stays recent. Otherwise 0. */
+  #hangTime: Micros = 0
   failedCount = 0
   readonly #countByReason = new Map<Reason, number>()
 
   add(visit: Visit, pods: ReadonlyMap<string, Pod>): void {
     const noun = visit.isLoad ? 'load' : 'visit'
     this.#noun = noun === (this.#noun ?? noun) ? noun : 'request'
-    this.#longestVisit = Math.max(this.#longestVisit, visit.endedAt - visit.startedAt)
+    const time = visit.endedAt - visit.startedAt
+    this.#longestVisit = Math.max(this.#longestVisit, time)
+    if (visit.isLoad) this.#hangTime = visit.failure && time >= seconds(recentSeconds) ? time : 0
     if (!visit.failure) return
     const reason = reasonOf(visit.failure, pods)
     this.#countByReason.set(reason, (this.#countByReason.get(reason) ?? 0) + 1)
@@ -91,13 +95,14 @@ export class VisitTally {
     if (!this.last || visit.number > this.last.number) this.last = visit
   }
 
-  /** Whether a visit or load has failed in the time that the Visitors card counts. */
+  /** Whether requests still count as failing. The browser loads one page at a time, and its next may hang too. */
   hasRecentFailure(now: Micros): boolean {
-    return now < this.#failedAt + seconds(recentSeconds)
+    return now < this.#failedAt + this.#hangTime + seconds(recentSeconds)
   }
 
   /** `namesHop` adds where a recent visit failed, for failures that the diagnosis doesn't explain. */
   recentText(namesHop = true): string {
+    if (this.#hangTime) return `The latest load failed after ${durationText(this.#hangTime)}.`
     const more = namesHop ? this.#example && hopText(this.#example) : this.slownessText()
     return `${capitalize(this.#noun ?? 'visit')}s have failed in the last ${recentSeconds} s. ${more ?? ''}`.trim()
   }

@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest'
+import { seconds } from '../../sim/time'
+import type { Visit } from '../captions/cluster-facts'
+import { VisitTally } from './visit-tally'
+
+const failure = { status: 0, body: '', latencyMicros: 0 }
+const visit: Visit = { number: 1, startedAt: 0, endedAt: seconds(30), failure }
+const load: Visit = { ...visit, isLoad: true }
+
+function tallyOf(...visits: readonly Visit[]): VisitTally {
+  const tally = new VisitTally()
+  for (const one of visits) tally.add(one, new Map())
+  return tally
+}
+
+it('names what it has counted', () => {
+  expect(
+    [tallyOf(visit), tallyOf(load), tallyOf(load, visit, load)].map((one) => one.causeText()),
+  ).toEqual(['1 visit failed.', '1 load failed.', '3 requests failed.'])
+})
+
+it('stays failing between two loads that hang, but not after one that succeeds', () => {
+  const success = { ...load, startedAt: seconds(31), endedAt: seconds(32), failure: undefined }
+  expect(tallyOf(load).hasRecentFailure(seconds(60))).toBe(true)
+  expect(tallyOf(load, success).hasRecentFailure(seconds(60))).toBe(false)
+})
