@@ -97,7 +97,7 @@ export class Browser {
   *#load(to: Navigation, id: number): Task<void> {
     const { clock } = this.#deps.env
     const nextAt = clock.monotonic() + reloadInterval
-    const { traffic } = this.#deps.lab
+    const { traffic, sim } = this.#deps.lab
     traffic.beginLoad()
     const { url, page, exchange, ...result } = yield* loadPage(this.#deps, this.#client, to)
     if (id !== this.#loadId || !this.#tab) return
@@ -112,10 +112,7 @@ export class Browser {
     traffic.endLoad(isVisit ? { status, hops: load.lostForward ? [] : exchange.hops } : undefined)
     if (isVisit && hasFailed(load)) {
       const count = (this.#tab.failures?.count ?? 0) + 1
-      this.#tab = {
-        ...this.#tab,
-        failures: { count, latest: load, latestAt: this.#deps.lab.sim.now },
-      }
+      this.#tab = { ...this.#tab, failures: { count, latest: load, at: sim.now } }
     }
     this.#tab = { ...this.#tab, url, loads, isLoading: false, canGoBack: this.#history.length > 0 }
     if (!jsonEqual(page, this.#page)) this.#page = page

@@ -45,7 +45,7 @@ it('blames a port-forward that ended with its pod, until another runs', () => {
   for (const time of [5, 60]) {
     lab.advance(seconds(time))
     expect(alarms()).toEqual(['Your port-forward ended with its pod.'])
-    expect(report()?.tone).not.toBe('good')
+    expect(report()).toMatchObject({ tone: 'warn', text: expect.stringMatching(/^Healed/) })
   }
   expect(lab.state.portForwards).toBeUndefined()
   run(forward)

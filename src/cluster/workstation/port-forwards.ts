@@ -27,20 +27,16 @@ export class PortForwards {
       this.running = this.running.filter((one) => one !== forward)
       if (!/error forwarding port|lost connection/.test(errors)) return
       const isRefused = errors.includes(`failed to connect to localhost:${podPort} `)
-      const reason = this.#hasPodEnded(forward)
-        ? 'podEnded'
-        : isRefused
-          ? 'refused'
-          : 'disconnected'
+      const fault = isRefused ? 'refused' : 'disconnected'
+      const reason = this.#hasPodEnded(forward) ? 'podEnded' : fault
       this.lost.set(localPort, { ...forward, reason })
     }
   }
 
   /** False if no etcd member runs. */
   #hasPodEnded({ pod, podUid }: PortForward): boolean {
-    const stored = newestMember(this.#lab.sim, this.#lab.spec)?.peek(
-      storagePrefix('', 'pods') + pod,
-    )
+    const { sim, spec } = this.#lab
+    const stored = newestMember(sim, spec)?.peek(storagePrefix('', 'pods') + pod)
     const isAlive = (one: Pod) => one.metadata.uid === podUid && isPodActive(one)
     return stored !== undefined && !stored.some(({ value }) => isAlive(value as Pod))
   }

@@ -8,7 +8,7 @@ import { stuck } from './verdict'
 export function portForwardVerdict({ machinery, now }: Facts): Verdict | undefined {
   const { browser, portForwards } = machinery?.state ?? {}
   const forward = browser?.loads.at(-1)?.lostForward
-  const isRecent = now < (browser?.failures?.latestAt ?? 0) + seconds(recentSeconds)
+  const isRecent = now < (browser?.failures?.at ?? 0) + seconds(recentSeconds)
   const isRestarted = portForwards?.some(({ localPort }) => localPort === forward?.localPort)
   return forward && isRecent && !isRestarted ? stuck({ type: 'forwardLost', forward }) : undefined
 }

@@ -27,14 +27,8 @@ export interface BrowserState {
   readonly keepsReloading: boolean
   /** The latest loads of this URL that have ended, oldest first. */
   readonly loads: readonly PageLoad[]
-  /** All failed loads of this URL, also those before `loads`. Undefined if none has failed. */
-  readonly failures?: LoadFailures | undefined
-}
-
-export interface LoadFailures {
-  readonly count: number
-  readonly latest: PageLoad
-  readonly latestAt: Micros
+  /** Counts all failed loads of this URL. `at` is when the latest ended. Undefined if none has failed. */
+  readonly failures?: { readonly count: number; readonly latest: PageLoad; readonly at: Micros }
 }
 
 /** The errors that Chromium shows instead of a page. */

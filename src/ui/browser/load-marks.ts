@@ -44,20 +44,12 @@ export function loadMarks(loads: readonly PageLoad[]): readonly LoadMark[] {
       return { id, text, tone: index % 2 ? 'latest' : 'earlier', label: workload }
     }
     const { name } = splitKey(responder.pod)
-    const mark = {
-      id,
-      tone: revision < latest ? 'earlier' : 'latest',
-      label: shortenPodNames(name),
-    } as const
-    if (hasRevisions && revision)
-      return {
-        ...mark,
-        text: `${revision}`,
-        label: `${workload}, revision ${revision}`,
-        heading: 'Revision',
-      }
-    if (hasRevisions || name === workload) return { ...mark, text: '✓' }
-    return { ...mark, text: podText(name, pods), heading: 'Pod' }
+    const tone = revision < latest ? 'earlier' : 'latest'
+    const isNumbered = hasRevisions && revision > 0
+    const label = isNumbered ? `${workload}, revision ${revision}` : shortenPodNames(name)
+    if (isNumbered) return { id, text: `${revision}`, tone, label, heading: 'Revision' }
+    if (hasRevisions || name === workload) return { id, text: '✓', tone, label }
+    return { id, text: podText(name, pods), tone, label, heading: 'Pod' }
   })
 }
 

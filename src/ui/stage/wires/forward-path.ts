@@ -1,4 +1,4 @@
-import { centre, type Point, type Rect } from '../../base/rect'
+import { centre, type Rect } from '../../base/rect'
 import { MARGIN } from '../layout/sizes'
 import type { StageLayout } from '../layout/stage-layout'
 import { descend, type WireEnd } from '../layout/traffic-wires'
@@ -7,18 +7,10 @@ const [ABOVE_YOU, BELOW_WORKERS] = [2.5, 1.5]
 /** The width of “port-forward”, with some wire on both sides. */
 const LABEL_ROOM = 110
 
-interface ForwardPath {
-  readonly points: readonly Point[]
-  /** The middle of its label. Undefined if the top row has no room for one. */
-  readonly labelAt: Point | undefined
-}
+type PodEnd = WireEnd & { readonly machine: Rect }
 
 /** Routes a port-forward from the user's card along the stage's margin, past all Services, to a pod. */
-export function forwardPath(
-  layout: StageLayout,
-  you: Rect,
-  pod: WireEnd & { readonly machine: Rect },
-): ForwardPath {
+export function forwardPath(layout: StageLayout, you: Rect, pod: PodEnd) {
   const { rect, machine } = pod
   const isOnMaster = machine.y < layout.waiting.y
   const rows = isOnMaster ? undefined : layout.rows
@@ -30,14 +22,12 @@ export function forwardPath(
   const fromPod = rows
     ? [below, { ...below, y: Math.min(below.y + rows.wireDrop, rows.foot.y) }]
     : descend(layout, { ...pod, side: 'right' }, { track: { index: 0, count: 1 }, level })
-  return {
-    points: [...points, { x: margin, y: fromPod.at(-1)!.y }, ...fromPod.toReversed()],
-    labelAt,
-  }
+  const corner = { x: margin, y: fromPod.at(-1)!.y }
+  return { points: [...points, corner, ...fromPod.toReversed()], labelAt }
 }
 
-/** Leaves the user's card sideways if nothing is there, and otherwise runs above the top row. */
-function toMargin(layout: StageLayout, you: Rect, margin: number): ForwardPath {
+/** Leaves the user's card sideways if nothing is there. Otherwise it runs above the top row, unlabeled. */
+function toMargin(layout: StageLayout, you: Rect, margin: number) {
   const { x, y } = centre(you)
   const label = layout.workerMasters ? undefined : layout.controlLabel
   const isBlocked = [...layout.machines.values(), layout.provider, layout.curtain, label].some(
