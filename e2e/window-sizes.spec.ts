@@ -109,6 +109,24 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
     await page.getByTestId('leave-presenter').click()
   })
 
+  await test.step("the narrator's two places are uncut, in a fixed height", async () => {
+    const narrator = page.getByTestId('narrator')
+    const overflow = () =>
+      narrator.locator('.narrator-text').evaluate((text) => text.scrollHeight - text.clientHeight)
+    const expectFit = async (height: number) => {
+      await expect(narrator).toContainText(/worker-2 is off.*lost on worker-2/)
+      await expect.poll(overflow).toBeLessThanOrEqual(2)
+      await expect(narrator).toHaveJSProperty('offsetHeight', height)
+    }
+    await page.setViewportSize({ width: 390, height: 720 })
+    await expectFit(54)
+    await page.setViewportSize({ width: 1280, height: 720 })
+    await expectFit(42)
+    await page.getByTestId('presenter-toggle').click()
+    await expectFit(42)
+    await page.getByTestId('leave-presenter').click()
+  })
+
   await test.step("a machine's zone is visible despite its long name", async () => {
     await page.setViewportSize({ width: 1280, height: 720 })
     await choose(page, 'cluster-chip', 'new-cluster')

@@ -92,6 +92,10 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
     },
     isControllerOff: (name) =>
       leaderInspectors(sim, spec).manager?.disabled.includes(name) === true,
+    jobRetryAt(key) {
+      const left = leaderInspectors(sim, spec).jobBackoff?.(key)
+      return left ? sim.now + left : undefined
+    },
     isForwardingOff(id) {
       const machine = sim.machine(id)
       return (

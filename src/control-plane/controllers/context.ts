@@ -17,6 +17,8 @@ export interface Inspectors {
   manager?: { readonly machine: string; readonly disabled: readonly string[] }
   /** Returns the decisions about the HorizontalPodAutoscaler `namespace/name`. */
   autoscaler?: (key: string) => AutoscalerReport | undefined
+  /** Returns what is left of the back-off of the Job `namespace/name`, in microseconds. */
+  jobBackoff?: (key: string) => number
   detachWaits?: () => readonly DetachWait[]
   /** Returns the keys of the HorizontalPodAutoscalers that have been synced. */
   autoscalerKeys?: () => Iterable<string>

@@ -308,6 +308,7 @@ export class Auto {
     const blocking = blockingWaits(report, action, this.#sources.now())
     const timers = [
       ...diagnosedWaits(diagnosis),
+      ...(report?.retryAt ? [{ type: 'backOff', until: report.retryAt } as const] : []),
       ...componentTimers(this.#timers, diagnosis, masters),
     ]
     const podWaits = [...this.#actions.podWaits]

@@ -126,7 +126,7 @@ function deadlinesBySubject({ machinery }: DiagnosisContext): ReadonlyMap<string
   return new Map(
     machinery?.state.deadlines?.map((one) => {
       const subject = 'pod' in one ? one.pod : 'lease' in one ? one.lease : one.machine
-      return [`${one.type} ${subject}`, 'latest' in one ? one.latest : one.at]
+      return [`${one.type} ${subject}`, one.at]
     }),
   )
 }

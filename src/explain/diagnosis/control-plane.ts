@@ -200,7 +200,9 @@ function leaderVerdict(
     context.now > Math.max(process.startedAt, machinery.disturbedAt()) + 2 * reconnectTime
   if (until === undefined && starts.every(isLate))
     return stuck({ type: 'noLease', roles: cause.roles })
-  return waiting(cause, 'leaseExpiry', until)
+  // Candidates poll the Lease, so one of them takes it a few seconds after it has expired.
+  const hasExpired = until !== undefined && until <= context.now
+  return hasExpired ? waiting(cause, 'election') : waiting(cause, 'leaseExpiry', until)
 }
 
 /** Checks the user's own way to the API, which also fails for reasons that no machine shows. */

@@ -103,6 +103,8 @@ export interface Machinery {
   isControllerOff(name: string): boolean
   /** Whether a machine's kubelet has registered its Node, which it does only once after its start. */
   hasRegistered(machine: string): boolean
+  /** When the Job `namespace/name` may replace a failed pod. Undefined unless it is in a back-off. */
+  jobRetryAt(key: string): Micros | undefined
   /** Whether IP forwarding is off on a machine that is on. */
   isForwardingOff(machine: string): boolean
   /** Whether all of a pod's regular containers really run. */

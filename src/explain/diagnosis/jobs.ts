@@ -6,6 +6,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import { findCondition, hasCondition } from '../../api/machinery/conditions'
 import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { isPodActive, isPodTerminal } from '../../api/machinery/pod-phase'
+import { keyOf } from '../../api/object'
 import type { Verdict } from '../../lab/diagnosis/diagnosis'
 import { minutes } from '../../sim/time'
 import type { DiagnosisContext } from './context'
@@ -71,7 +72,7 @@ export function jobVerdict(context: DiagnosisContext, job: Job): WorkloadVerdict
   const isShort = findings.length < wanted
   const blocking = isShort && job.spec.podReplacementPolicy === 'Failed' ? leaving : []
   const own = podsVerdict(wanted, [...findings, ...blocking.map((pod) => examinePod(context, pod))])
-  const retry = last && retryVerdict(job, last, logLine)
+  const retry = last && retryVerdict(context, job, last)
   const missing =
     isShort &&
     (creationVerdict(context, job) ??
@@ -82,10 +83,14 @@ export function jobVerdict(context: DiagnosisContext, job: Job): WorkloadVerdict
 }
 
 /** Explains the back-off after a pod whose failure has no known cause. */
-function retryVerdict({ status }: Job, last: Pod, logLine: string | undefined): Verdict {
+function retryVerdict(context: DiagnosisContext, job: Job, last: Pod): Verdict {
+  const { status } = job
+  const until = context.machinery?.jobRetryAt(keyOf(job))
   const crashed = containerStatusesOf(last).find(({ state }) => state?.terminated?.exitCode)
   const isLoop = (status?.failed ?? 0) >= crashesMin && !status?.succeeded
-  if (!crashed || !isLoop) return waiting({ type: 'retrying', what: 'run its pod' }, 'backOff')
+  if (!crashed || !isLoop)
+    return waiting({ type: 'retrying', what: 'run its pod' }, 'backOff', until)
+  const logLine = failureLineOf(context, last)
   const { exitCode = 0 } = crashed.state?.terminated ?? {}
   return stuck({ type: 'crashes', container: crashed.name, exitCode, isRepeated: true, logLine })
 }

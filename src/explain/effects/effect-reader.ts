@@ -13,7 +13,7 @@ import type { CauseStep } from '../../sim/causes'
 import { typeOf } from '../references/object-type'
 import { type Steps, searchCauses, workloadOf } from './cause-search'
 import { containerEndOf, type PodWrite, podEndOf } from './pod-ends'
-import { demandOf, placementOf } from './pod-starts'
+import { demandOf, initEndOf, placementOf } from './pod-starts'
 
 const none: readonly Effect[] = []
 const rebooted: Happening<'restarted'> = { type: 'restarted', reason: 'reboot', detail: '' }
@@ -82,7 +82,8 @@ export class EffectReader {
     }
     const happening =
       podEndOf(write, this.#steps, this.#nodes.get(pod.spec.nodeName ?? '')) ??
-      placementOf(before, step, this.#steps)
+      placementOf(before, step, this.#steps) ??
+      initEndOf(before, pod)
     if (happening) return [effectOn(pod, happening)]
     if (controllerOf(before)?.uid === controllerOf(pod)?.uid) return none
     if (controllerOf(pod)) return [effectOn(pod, { type: 'adopted', reason: 'labels', detail: '' })]

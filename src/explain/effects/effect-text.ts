@@ -123,6 +123,8 @@ function clauseOf(effect: Effect, parts: Parts): string {
       const subject = count === 1 ? 'a container' : 'containers'
       return `${subject} in ${pods} ${containerEnds[effect.reason](parts)}, so the kubelet restarted ${it}`
     }
+    case 'initialized':
+      return `Init container ${detail} ended, so ${pods} could go on starting`
     case 'released':
       if (effect.reason === 'orphaned') return `${pods} ${has} no owner now`
       return `${pods} no longer ${has} ${detail ? `the label ${detail}` : 'the right labels'}, so ${its} ${effect.controller || 'controllers'} released ${it}`

@@ -4,9 +4,11 @@ import type { Node, Pod } from '../../api/generated/core-v1'
 import { findCondition } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { semanticEqual } from '../../api/machinery/semantic-equal'
+import { parseTime } from '../../api/machinery/time'
 import { controllerOf } from '../../api/object'
 import { writeOf } from '../../client/causes'
 import type { Happening, Reasons } from '../../lab/explanations/effect'
+import { namedWaitMin } from '../../lab/explanations/result'
 import type { CauseStep } from '../../sim/causes'
 import { type Steps, searchCauses, workloadOf } from './cause-search'
 
@@ -50,6 +52,18 @@ export function placementOf(
   const waking = steps.step(step.because[1] ?? 0)
   const [reason, detail] = (waking && roomOf(waking, pod)) ?? ['other', '']
   return { type: 'placed', reason, detail }
+}
+
+/** Undefined unless an init container has just succeeded, after a long run or a failed one. */
+export function initEndOf(before: Pod, after: Pod): Happening<'initialized'> | undefined {
+  const ended = after.status.initContainerStatuses?.find(({ state, restartCount }, index) => {
+    const run = state?.terminated
+    const old = before.status.initContainerStatuses?.[index]?.state?.terminated
+    if (run?.exitCode !== 0 || old?.exitCode === 0 || !isPodActive(after)) return false
+    const [from = 0, to = 0] = [run.startedAt, run.finishedAt].map((at) => parseTime(at ?? ''))
+    return restartCount > 0 || to - from >= namedWaitMin
+  })
+  return ended && { type: 'initialized', reason: 'finished', detail: ended.name }
 }
 
 function roomOf(waking: CauseStep, pod: Pod): readonly [Reasons['placed'], string] | undefined {

@@ -2,7 +2,7 @@
 import type { Pod } from '../../api/generated/core-v1'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
-import { isAlarm, machineOf, originOf } from '../../lab/diagnosis/alarms'
+import { appAlarms, isAlarm, machineOf, originOf } from '../../lab/diagnosis/alarms'
 import { type Diagnosis, type Entry, entryOf, objectId } from '../../lab/diagnosis/diagnosis'
 import type { Effect } from '../../lab/explanations/effect'
 import type { HelmRevision } from '../../lab/inspections/helm-release'
@@ -57,6 +57,8 @@ export class ActionGroup {
   /** Those that ended while it was open. */
   readonly visits = new VisitTally()
   laterVisits = new VisitTally()
+  /** The tally that has the latest visit. Undefined unless that has failed. */
+  failingVisits: VisitTally | undefined
   /** Whether a visit has failed that neither `visits` nor the incident has counted. */
   hasUncountedFailure = false
   /** The diagnosis before it. Undefined for a run's first group. */
@@ -79,6 +81,8 @@ export class ActionGroup {
   outcome: Outcome | undefined
   readonly #actions = new Set<Action>()
   #isHelmRunning = false
+  /** Whether the app has a cause of failures that no healing ends. */
+  #hasAlarm = false
   /** The pods that the user has deleted or killed since the latest assessment. */
   readonly #hitPods: Pod[] = []
 
@@ -109,7 +113,10 @@ export class ActionGroup {
   }
 
   /** Whether an input overlaps with the group. */
-  accepts({ actor, action }: CauseStep): boolean {
+  accepts({ actor, action, object }: CauseStep): boolean {
+    // An add-on's installer waits for its pods before it registers a webhook or an API.
+    if (this.outcome?.type === 'installed' && this.has(action) && object?.namespace === '')
+      return true
     if (!this.isOpen || this.#hasHealedPods) return false
     if (actor === 'user' && this.has(action)) return true
     // The waits of an autoscaler and a CronJob come after their app runs, and can take minutes.
@@ -131,6 +138,7 @@ export class ActionGroup {
 
   addInput(step: CauseStep): void {
     if (step.action) this.#actions.add(step.action)
+    if (!this.isOpen) this.reopen([])
     this.step = step
     this.outcome = undefined
   }
@@ -167,6 +175,7 @@ export class ActionGroup {
   addVisit(visit: Visit): void {
     const own = this.isOpen ? this.visits : this.laterVisits
     own.add(visit, this.pods)
+    this.failingVisits = visit.failure && own
     const { incident } = this
     if (visit.failure && !this.isOpen && incident?.isOver !== false) this.hasUncountedFailure = true
     if (incident && incident.visits !== own && (this.isOpen || !incident.isOver))
@@ -190,6 +199,7 @@ export class ActionGroup {
       this.to = changedAt
     this.problems = this.problemsIn(diagnosis)
     this.#touch(this.problems)
+    this.#hasAlarm = appAlarms(diagnosis.entries).length > 0
     // A deleted or killed pod is a fault too, although its workload then waits as after any change.
     const hit = this.#hitPods
       .splice(0)
@@ -220,7 +230,7 @@ export class ActionGroup {
     if (outcome.isPending || now < end + pause) return false
     if (now > end + aftermathMax) return true
     // "Healed" comes only when the picture is green.
-    const isRed = incident?.isOver && incident.visits.hasRecentFailure(now)
+    const isRed = !this.#hasAlarm && incident?.isOver && incident.visits.hasRecentFailure(now)
     return !isRed && oldestVisit > end + settleTime
   }
 
@@ -230,7 +240,7 @@ export class ActionGroup {
   }
 
   #concerns(entry: Entry): boolean {
-    if (isRelieved(entry)) return false
+    if (isRelieved(entry) || entry.type === 'port-forward') return false
     const { id, type, state, object, cause } = entry
     const isOwn = this.changes.has(id) || this.touched.has(id)
     // Jobs start pods and autoscalers measure all the time, so only their first wait counts.
@@ -241,11 +251,22 @@ export class ActionGroup {
     return !(state === 'stuck' && before?.state === 'stuck' && originOf(before) === originOf(entry))
   }
 
-  /** Returns the problems that keep the group from succeeding. A machine may stay off. */
+  /**
+   * Returns the problems that keep the group from having an outcome. A machine may stay off, and a
+   * mistake in an object without pods, such as a Service, holds up no pod.
+   */
   obstaclesAmong(problems: readonly Entry[]): readonly Entry[] {
+    const isAside = ({ type, object, counts, source }: Entry) =>
+      type === 'machine' ||
+      (object && !counts && source?.type === 'object' && this.incident?.isOver !== false)
     return problems.filter(
-      (one) => one.state === 'waiting' || (one.type !== 'machine' && !this.isPreempted(one)),
+      (one) => one.state === 'waiting' || !(isAside(one) || this.isPreempted(one)),
     )
+  }
+
+  /** Whether an effect is another round of one of the group's problems, as in a crash loop. */
+  isRepeatedBy({ workloads }: Effect): boolean {
+    return workloads.map(objectId).some((one) => this.problems.some(({ id }) => id === one))
   }
 
   /** Whether an entry's workload had to make room for another of the group. */

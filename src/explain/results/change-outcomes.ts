@@ -11,6 +11,7 @@ import { writeOf } from '../../client/causes'
 import { wordsOf } from '../../lab/diagnosis/causes'
 import { type Diagnosis, entryOf, machineId } from '../../lab/diagnosis/diagnosis'
 import { longText } from '../../lab/diagnosis/text'
+import { namedWaitMin } from '../../lab/explanations/result'
 import { formatCount, pluralize } from '../../lab/explanations/words'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { seconds } from '../../sim/time'
@@ -22,9 +23,11 @@ import type { Facts } from '../diagnosis/facts'
 import { typeOf } from '../references/object-type'
 import type { ActionGroup } from './action-group'
 import { type Change, entryId, replicasOf, type Verb } from './changes'
-import { titleOf, titles } from './inputs-text'
-import { after, type Outcome } from './outcome'
+import { deletedTitles, titleOf, titles } from './inputs-text'
+import { triesText } from './job-tries'
+import { type Outcome, timed } from './outcome'
 import { remarksOf } from './remarks'
+import { clusterWait, graceWait, measurements } from './waits'
 
 /** Longer than a drain's pause before it retries a refused eviction. */
 const evictionRetryTime = seconds(6)
@@ -48,10 +51,10 @@ export function changeOutcome(
   if (drain) return drain
   // An upgrade often comes with a new Job, which isn't its point.
   if (rollouts[0] && created.every(({ object }) => isBatch(object)))
-    return rolloutOutcome(group, rollouts)
-  // The count of ready pods already says that pods were added.
-  if (created[0]) return { ...creationOutcome(group, created, { diagnosis, facts }), asides: [] }
-  if (scaled[0]) return scalingOutcome(group, scaled)
+    return { ...rolloutOutcome(group, rollouts), counted: rollouts.map(idOf) }
+  if (created[0])
+    return { ...creationOutcome(group, created, { diagnosis, facts }), counted: created.map(idOf) }
+  if (scaled[0]) return { ...scalingOutcome(group, scaled), counted: scaled.map(idOf) }
   const deletion = deletionOutcome(group, facts)
   const repairs = repairOutcome(group, diagnosis)?.details ?? []
   return deletion && { ...deletion, details: [...deletion.details, ...repairs] }
@@ -86,11 +89,12 @@ function creationOutcome(
   const job = created.length === 1 && object.kind === 'Job' && jobText(object as Job)
   if (ends.every((end) => end !== undefined)) {
     const end = Math.max(group.to, Math.max(...ends) - facts.epochMs * 1000)
-    const details = [job || `${subject} ${has} succeeded.`]
+    const rest = clusterWait('starting', 'while the work ran')
     return {
       type: 'completed',
-      headline: `Completed ${after(end - group.from)}.`,
-      details,
+      ...timed('Completed', { from: group.from, to: end, rest }),
+      counts: [job || `${subject} ${has} succeeded.`],
+      details: [],
       tone: 'good',
     }
   }
@@ -109,11 +113,13 @@ function creationOutcome(
   const ready = isPod
     ? `Pod ${subject} is ready.`
     : `${subject} ${has} ${formatCount(pods, 'pod')} ready.`
-  const headline = `Running ${after(group.to - group.from)}.`
+  const tries = job && triesText({ job: object as Job, retryAt: undefined }, facts.now)
+  if (tries) return { type: 'cause', headline: tries, counts: [job], details: [], tone: 'warn' }
   return {
     type: 'running',
-    headline,
-    details: [job || ready, ...remarks],
+    ...timed('Running', group),
+    counts: [job || ready],
+    details: remarks,
     tone: 'good',
     hasRemark: remarks.length > 0,
   }
@@ -138,8 +144,9 @@ function rolloutOutcome(group: ActionGroup, rollouts: readonly Change[]): Outcom
   )
   return {
     type: 'updated',
-    headline: `${isRollback ? 'Rolled back' : 'Updated'} ${after(group.to - group.from)}.`,
-    details: details.some(Boolean) ? details : [`${names} run their latest templates.`],
+    ...timed(isRollback ? 'Rolled back' : 'Updated', group),
+    details: [],
+    counts: details.some(Boolean) ? details : [`${names} run their latest templates.`],
     tone: 'good',
     gapRemedy: specs.some(({ strategy }) => strategy?.type === 'Recreate')
       ? 'The strategy Recreate stops all pods first, unlike RollingUpdate.'
@@ -150,22 +157,23 @@ function rolloutOutcome(group: ActionGroup, rollouts: readonly Change[]): Outcom
 }
 
 function scalingOutcome(group: ActionGroup, scaled: readonly Change[]): Outcome {
-  const details = scaled.map(({ object, before, step }) => {
-    // An autoscaler's figures explain only its latest step.
-    const [from, to = 0] = [
-      replicasOf(step.actor === 'user' ? before : writeOf(step)?.before),
-      replicasOf(object),
-    ]
+  const counts = scaled.map(({ object, before, step }) => {
+    const { name } = object.metadata
+    const [from, to = 0] = [replicasOf(before), replicasOf(object)]
     const range = `${from === to ? 'back' : `from ${from}`} to ${formatCount(to, 'pod')}`
-    return step.actor === 'user'
-      ? `${object.metadata.name} went ${range}.`
-      : autoscalingText(`scaled ${object.metadata.name} ${range}`, step)
+    if (step.actor === 'user') return `${name} went ${range}.`
+    // An autoscaler's figures explain only its latest step.
+    return replicasOf(writeOf(step)?.before) === from
+      ? autoscalingText(`scaled ${name} ${range}`, step)
+      : `${name} went ${range} in steps. ${autoscalingText('took the last step', step)}`
   })
   const verb = isHelmRollback(group) ? 'Rolled back' : 'Scaled'
+  const rest = group.step.actor === 'user' ? undefined : measurements
   return {
     type: 'scaled',
-    headline: `${verb} ${after(group.to - group.from)}.`,
-    details,
+    ...timed(verb, { from: group.from, to: Math.max(group.to, group.step.time), rest }),
+    counts,
+    details: [],
     tone: 'good',
   }
 }
@@ -212,17 +220,21 @@ function drainOutcome(group: ActionGroup, diagnosis: Diagnosis, facts: Facts): O
   }
   const own = evicted.filter(({ object }) => !isSystemNamespace(object.metadata.namespace))
   const bare = own.filter(({ object }) => !controllerOf(object))
-  const moved = bare[0]
-    ? `Nothing replaces ${titles(bare)}, which had no controller.`
-    : own[0] && `${own.length} of your pods ${pluralize(own.length, 'was')} evicted.`
+  const lost = bare[0] && `Nothing replaces ${titles(bare)}, which had no controller.`
   // A drain that a budget held up began before this action.
   const wasBlocked = entryOf(group.earlier, machineId(node))?.cause?.type === 'drainBlocked'
   const end = Math.max(group.to, ...evicted.map(({ writtenAt }) => writtenAt))
-  const headline = `Drained ${node}${wasBlocked ? '' : ` ${after(end - group.from)}`}.`
+  const last = evicted.reduce((a, b) => (b.writtenAt > a.writtenAt ? b : a))
+  const isRetried = last.step.time - evicted[0].step.time > evictionRetryTime / 2
+  const rest =
+    isRetried || !own.includes(last)
+      ? clusterWait('stopping', 'for the evictions')
+      : graceWait(last.object as Pod)
+  const verb = `Drained ${node}`
   return {
     type: 'drained',
-    headline,
-    details: [moved, rule],
+    ...(wasBlocked ? { headline: `${verb}.` } : timed(verb, { from: group.from, to: end, rest })),
+    details: [lost, rule],
     tone: 'good',
     gapRemedy: 'A replica on another node avoids that.',
   }
@@ -267,11 +279,17 @@ function deletionOutcome(group: ActionGroup, { objects, now }: Facts): Outcome |
         typeOf(object) !== 'Pod' &&
         objects.controllerOf(object) &&
         objects.get(object.kind ?? '', keyOf(object)),
-    ) && 'Its owner created it again.',
+    ) && 'An owner created its deleted object again.',
     claims.some((key) => objects.get('PersistentVolumeClaim', key)) &&
       "A StatefulSet's claims stay, with their data.",
   ]
-  return { type: 'deleted', headline: `Deleted ${titles(deleted)}.`, details, tone: 'plain' }
+  const last = deleted.findLast(isBare)
+  const isSlow = last?.isGone && last.writtenAt - group.from >= namedWaitMin
+  const verb = `Deleted ${deletedTitles(deleted)}`
+  const lead = isSlow
+    ? timed(verb, { from: group.from, to: last.writtenAt })
+    : { headline: `${verb}.` }
+  return { type: 'deleted', ...lead, details, tone: 'plain' }
 }
 
 /** For what works again, although the action didn't ask for other pods. Undefined if nothing does. */
@@ -292,6 +310,6 @@ export function repairOutcome(group: ActionGroup, diagnosis: Diagnosis): Outcome
   if (!names[0]) return undefined
   const text = `${namesOrCount(names, 'object')} ${names.length > 1 ? 'work' : 'works'} now.`
   const verb = workloads[0] ? 'Running' : 'Updated'
-  const headline = hasInput ? `${verb} ${after(group.to - group.from)}.` : text
-  return { type: 'running', headline, details: [text], tone: 'good' }
+  const lead = hasInput ? timed(verb, group) : { headline: text }
+  return { type: 'running', ...lead, details: [text], tone: 'good' }
 }

@@ -1,21 +1,37 @@
 // Words what the user did, without its consequences.
 import type { Node, Taint } from '../../api/generated/core-v1'
-import type { KubeObject } from '../../api/object'
-import { formatList, pluralize } from '../../lab/explanations/words'
+import { controllerOf, type KubeObject } from '../../api/object'
+import { formatCount, formatList, pluralize } from '../../lab/explanations/words'
 import { namesOrCount } from '../captions/narrator'
 import { labelsOnlyIn } from '../effects/effect-reader'
 import { taintText } from '../effects/pod-ends'
+import { WORKLOAD_TYPES } from '../references/pod-template'
 import { describeCommand } from '../stories/command-clauses'
 import { helmAction, writtenRevision } from '../stories/helm-steps'
 import { changedFields, formatFields } from '../stories/write-clauses'
 import type { ActionGroup } from './action-group'
-import type { Change } from './changes'
+import { type Change, replicasOf } from './changes'
 
 export const titleOf = ({ object: { kind, metadata }, verb }: Change): string =>
   kind === 'Node' && verb === 'uncordoned' ? metadata.name : `${kind} ${metadata.name}`
 
 export const titles = (changes: readonly Change[]): string =>
   namesOrCount(changes.map(titleOf), 'object')
+
+/** The most objects that a deletion names. */
+const deletedMax = 3
+
+/**
+ * Names deleted objects, the user's own workloads first. It gives no total, because kubectl also lists
+ * objects that were already Terminating, whose deletion writes nothing.
+ */
+export function deletedTitles(changes: readonly Change[]): string {
+  if (changes.length <= deletedMax) return titles(changes)
+  const rank = ({ object }: Change) =>
+    controllerOf(object) ? 2 : WORKLOAD_TYPES.includes(object.kind ?? '') ? 0 : 1
+  const named = changes.toSorted((a, b) => rank(a) - rank(b)).slice(0, deletedMax - 1)
+  return formatList([...named.map(titleOf), 'other objects'])
+}
 
 /** Returns the taints of `a` that `b` lacks. Empty unless they are Nodes. */
 export function taintsOnlyIn(
@@ -30,14 +46,18 @@ export function taintsOnlyIn(
 export function inputsText({ changes, command, step }: ActionGroup): string {
   const all = [...changes.values()]
   const [first] = all
-  if (!first) {
+  if (!first || step === command) {
     const release = writtenRevision(step)
     if (release) return `Helm ${helmAction(release)}.`
     return command ? `You ${describeCommand(command)}.` : 'No workload has changed.'
   }
   if (all.length === 1 && first.verb === 'changed') return `${titleOf(first)} ${editOf(first)}.`
+  if (all.length === 1 && first.verb === 'scaled')
+    return `${titleOf(first)} was scaled to ${formatCount(replicasOf(first.object) ?? 0, 'pod')}.`
+  if (all.length === 1 && first.verb === 'updated')
+    return `${titleOf(first)} got a new pod template.`
   const verb = all.every((one) => one.verb === first.verb) ? first.verb : 'changed'
-  return `${titles(all)} ${pluralize(all.length, 'was')} ${verb.replace('-', ' ')}.`
+  return `${verb === 'deleted' ? deletedTitles(all) : titles(all)} ${pluralize(all.length, 'was')} ${verb.replace('-', ' ')}.`
 }
 
 /** Returns the predicate of a sentence about a changed object. */

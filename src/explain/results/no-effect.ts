@@ -22,8 +22,8 @@ import { typeOf } from '../references/object-type'
 import { podSpecReferences } from '../references/pod-spec-references'
 import type { ActionGroup } from './action-group'
 import type { Change } from './changes'
-import { podsByWorkload } from './effect-statements'
 import { taintsOnlyIn } from './inputs-text'
+import { podsByWorkload } from './routes'
 
 const noPod = 'No pod was affected.'
 /** For a change that can matter to a running pod. */

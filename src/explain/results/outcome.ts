@@ -1,22 +1,30 @@
-import type { ActionReport, OutcomeType } from '../../lab/explanations/result'
+import type { OutcomeType } from '../../lab/explanations/result'
 import { durationText } from '../../lab/explanations/words'
-import { type Micros, seconds } from '../../sim/time'
+import { seconds } from '../../sim/time'
+import type { Period } from './phases'
 
-export type Statements = readonly (string | false | undefined)[]
+type Statements = readonly (string | false | undefined)[]
 
-/** What came of an action, apart from the present problems and the visits. */
-export interface Outcome {
-  readonly type: OutcomeType
+/** What the first place says around its three accounts. */
+export interface Summary {
+  /** Empty if the first effect is the headline. */
   readonly headline: string
-  /** The effects that the headline doesn't imply. They come before the visits. */
-  readonly effects?: Statements
-  /** What Kubernetes didn't do, which comes before the details. */
+  /** What the workloads in `counted` have now, which implies the pods that they added or ended. */
+  readonly counts?: Statements
+  readonly counted?: readonly string[]
+  /** Where Services lead, and what Kubernetes didn't do. */
   readonly notes?: Statements
+  /** What comes last, such as leaders. */
   readonly details: Statements
-  /** Says that no pod was affected. Like the asides, it waits until the group has settled. */
+}
+
+/** What came of an action, apart from the present problems and the accounts. */
+export interface Outcome extends Summary {
+  readonly type: OutcomeType
+  /** The duration in the headline. Undefined if it has none. */
+  readonly period?: Period
+  /** Says that no pod was affected, once the group has settled. */
   readonly noEffect?: string | undefined
-  /** What the line adds if it has room, and otherwise drops. */
-  readonly asides?: Statements
   readonly tone: 'good' | 'plain' | 'warn'
   /** What avoids a time without a ready pod. Undefined if nothing does. */
   readonly gapRemedy?: string | undefined
@@ -28,11 +36,12 @@ export interface Outcome {
   readonly isPending?: boolean
 }
 
-export const after = (micros: Micros): string =>
-  `after ${micros < seconds(1) / 2 ? 'less than 1 s' : durationText(micros)}`
-
-/** The parts of a report that depend on what its line says. */
-export type ReportLine = Omit<
-  ActionReport,
-  'action' | 'step' | 'actedAt' | 'waits' | 'effects' | 'source'
->
+/** Returns a headline with a duration, such as `Scaled after 3 s.` */
+export function timed(
+  verb: string,
+  { from, to, rest }: Period,
+  suffix = '',
+): Pick<Outcome, 'headline' | 'period'> {
+  const length = to - from < seconds(1) / 2 ? 'less than 1 s' : durationText(to - from)
+  return { headline: `${verb} after ${length}${suffix}.`, period: { from, to, rest } }
+}

@@ -1,38 +1,36 @@
 // What came of a group that has no obstacle left. Its inputs choose the headline, and its effects follow.
 
 import type { LabCommand } from '../../lab/commands/commands'
-import { alarmTexts, machineNames, machineOf } from '../../lab/diagnosis/alarms'
+import { alarmTexts, appAlarms, machineNames, machineOf } from '../../lab/diagnosis/alarms'
 import { type Diagnosis, entryOf } from '../../lab/diagnosis/diagnosis'
 import { longText } from '../../lab/diagnosis/text'
 import { capitalize, formatList, pluralize } from '../../lab/explanations/words'
 import { quorumOf } from '../../lab/quorum'
 import type { Facts } from '../diagnosis/facts'
 import { isDisplacement } from '../effects/effect-list'
-import { effectText } from '../effects/effect-text'
 import type { ActionGroup } from './action-group'
+import { addOnOutcome } from './add-on-outcome'
 import { changeOutcome, repairOutcome } from './change-outcomes'
-import { type EffectTexts, effectTexts } from './effect-statements'
 import type { Incident } from './incident'
 import { inputsText } from './inputs-text'
 import { noEffectText } from './no-effect'
-import { after, type Outcome } from './outcome'
+import { type Outcome, timed } from './outcome'
 import { remarksOf, standInText, warningsOf } from './remarks'
+import { type RouteTexts, routeTexts } from './routes'
 import { outcomeSurprises } from './surprises'
+import { clusterWait } from './waits'
 
 export function outcomeOf(group: ActionGroup, diagnosis: Diagnosis, facts: Facts): Outcome {
-  const texts = effectTexts(group, facts.objects)
+  const routes = routeTexts(group, facts.objects)
   const notes = outcomeSurprises(group, diagnosis, facts)
-  const outcome = askedOutcome(group, diagnosis, facts) ?? effectOutcome(group, diagnosis, texts)
+  const outcome = askedOutcome(group, diagnosis, facts) ?? effectOutcome(group, diagnosis, routes)
   const details = [
     ...outcome.details,
     ...(outcome.tone === 'good' ? [revisionText(group), standInText(group, diagnosis)] : []),
   ]
-  // After a fault, the visits and the surprises come first.
-  if (outcome.type === 'healed')
-    return { ...outcome, notes, details: [...details, texts.major[0] ?? texts.minor[0]] }
   const isSilent = outcome.type === 'deleted' || outcome.isUnexplained
   if (!isSilent || group.effects.all.some(({ type }) => type !== 'left'))
-    return { effects: texts.major, asides: texts.minor, ...outcome, notes, details }
+    return { ...outcome, notes: [...(group.incident ? [] : routes.major), ...notes], details }
   const noEffect = notes.length > 0 ? undefined : noEffectText(group, facts)
   return { ...outcome, type: 'noEffect', notes, details, noEffect }
 }
@@ -43,28 +41,30 @@ function askedOutcome(group: ActionGroup, diagnosis: Diagnosis, facts: Facts): O
   const change = changeOutcome(group, diagnosis, facts)
   if (change?.isPending) return change
   if (incident && change?.tone === 'good')
-    return { ...incident, details: [...incident.details, inputsText(group)] }
+    return { ...change, ...incident, details: [...change.details, ...incident.details] }
   return (
-    incident ?? change ?? machineOutcome(group, diagnosis, facts) ?? repairOutcome(group, diagnosis)
+    incident ??
+    change ??
+    machineOutcome(group, diagnosis, facts) ??
+    addOnOutcome(group, diagnosis, facts) ??
+    repairOutcome(group, diagnosis)
   )
 }
 
 /** For any other group: what Kubernetes did, or that it did nothing. */
-function effectOutcome(group: ActionGroup, diagnosis: Diagnosis, texts: EffectTexts): Outcome {
+function effectOutcome(group: ActionGroup, diagnosis: Diagnosis, routes: RouteTexts): Outcome {
   const { effects, changes, command } = group
   const details = remarksOf(group, diagnosis)
   const base = { type: 'effect', details, tone: 'plain', hasRemark: details.length > 0 } as const
   const [first] = effects.all
   if (!first) return { ...base, type: 'noEffect', headline: inputsText(group), isUnexplained: true }
-  const statements = texts.major[0] ? texts.major : [texts.minor[0] ?? effectText(first)]
-  const time = after(group.to - group.from)
   if (effects.of('added', 'replacement').length > 0)
-    return { ...base, headline: `Replaced ${time}.`, effects: statements, tone: 'good' }
-  const isNamed = texts.major[0] || (changes.size === 0 && !command)
-  const headline = (isNamed && statements[0]) || inputsText(group)
-  return details[0]
-    ? { ...base, headline, effects: texts.major }
-    : { ...base, headline, effects: statements }
+    return { ...base, ...timed('Replaced', group), tone: 'good' }
+  const isRouting = effects.all.every(({ type }) => type === 'joined' || type === 'left')
+  const input = changes.size > 0 || command ? inputsText(group) : ''
+  if (!isRouting) return { ...base, headline: input }
+  const headline = routes.major[0] || input || routes.minor[0] || ''
+  return { ...base, headline, details: details[0] ? details : routes.minor }
 }
 
 /** Undefined unless Helm has written a later revision of a release. */
@@ -91,10 +91,12 @@ function incidentOutcome(
   const workloads = [...hit].filter((id) => !/^(service\/|dns$)/.test(id))
   if (workloads[0] && workloads.every(isRemoved)) return undefined
   // Visits can go on failing for a moment after the pods are back.
-  const time = after(Math.max(to, visits.last?.startedAt ?? 0) - from)
+  const failedAt = appAlarms(diagnosis.entries)[0] ? undefined : visits.last?.startedAt
+  const rest = clusterWait('starting', 'for requests to get through')
+  const period = { from, to: Math.max(to, failedAt ?? 0, changes.size > 0 ? group.to : 0), rest }
   return {
     type: 'healed',
-    headline: isHelped ? `Recovered ${time}, with your help.` : `Healed ${time}.`,
+    ...(isHelped ? timed('Recovered', period, ', with your help') : timed('Healed', period)),
     details: [...leaderTexts(incident, facts), restartText(group)],
     tone: 'good',
     gapRemedy: group.changesBy('deleted').length === 1 ? 'Another replica avoids that.' : '',
@@ -126,7 +128,7 @@ function machineOutcome(
   facts: Facts,
 ): Outcome | undefined {
   if (group.effects.all.some(isDisplacement)) return undefined
-  const down = group.problemsIn(diagnosis)
+  const down = group.problemsIn(diagnosis).filter(({ type }) => type === 'machine')
   const [headline] = alarmTexts(
     diagnosis.entries.filter(({ cause }) => cause && cause.type === down[0]?.cause?.type),
     facts.now,

@@ -1,46 +1,41 @@
-// Names the phases of the user's actions, from the entries of the diagnosis that they have touched.
+// Records what holds up the user's actions, for the timeline's phases and a result's account of time.
 
-import type { Pod } from '../../api/generated/core-v1'
 import type { Entry } from '../../lab/diagnosis/diagnosis'
+import { problemsOf } from '../../lab/diagnosis/text'
+import { type NamedWait, namedWaitMin, type SpentWait } from '../../lab/explanations/result'
+import { capitalize, durationText, formatList } from '../../lab/explanations/words'
 import type { Phase } from '../../lab/inspections/history'
 import { type Micros, seconds } from '../../sim/time'
 import { namesOrCount } from '../captions/narrator'
-import type { ObjectStore } from '../diagnosis/object-store'
+import type { Facts } from '../diagnosis/facts'
+import { phaseTones, waitOf } from './waits'
 
+const spansMax = 1000
 const phasesMax = 200
 /** A phase goes on after a shorter gap, as between a Job's pods. */
 const gapMax = seconds(2)
 
-/** The tone of each kind of phase. If several hold at once, the first one counts. */
-const phaseTones = {
-  'no quorum': 'bad',
-  'API unreachable': 'bad',
-  'no leader': 'bad',
-  electing: 'warn',
-  'taking over': 'warn',
-  unnoticed: 'bad',
-  'waiting for': 'warn',
-  Pending: 'warn',
-  stuck: 'bad',
-  'back-off': 'warn',
-  updating: 'busy',
-  stopping: 'busy',
-  starting: 'busy',
-  scheduled: 'busy',
-  autoscaling: 'busy',
-} as const satisfies { readonly [label: string]: Phase['tone'] }
-
-/** A kind of phase, and what it waits for. */
-type Label = readonly [kind: keyof typeof phaseTones, ...subjects: string[]]
+/** A duration. `rest` is what fills the parts of it in which the diagnosis has no wait. */
+export interface Period {
+  readonly from: Micros
+  readonly to: Micros
+  readonly rest?: NamedWait | undefined
+}
 
 export class Phases {
   /** The latest phases, oldest first. */
   readonly all: Phase[] = []
+  /** The phases' waits. Each lasts until the next begins, and is undefined between two phases. */
+  readonly #spans: { readonly from: Micros; readonly wait: NamedWait | undefined }[] = []
 
   /** Ends the open phase at `time`, and begins the next, unless the problems are of the same kind. */
-  update(problems: readonly Entry[], objects: ObjectStore, time: Micros): void {
+  update(problems: readonly Entry[], facts: Facts, time: Micros): void {
     const { all } = this
-    const next = phaseOf(problems, objects)
+    const [next, wait] = phaseOf(problems, facts)
+    const known = this.#spans.at(-1)?.wait
+    if (known?.purpose !== wait?.purpose || known?.setting !== wait?.setting)
+      this.#spans.push({ from: time, wait })
+    if (this.#spans.length > spansMax) this.#spans.shift()
     const open = all.at(-1)?.to === undefined ? all.at(-1) : undefined
     if (open?.label === next?.label) return
     if (open) all.pop()
@@ -50,55 +45,47 @@ export class Phases {
     if (next) all.push({ ...next, from: resumes ? all.pop()!.from : time })
     if (all.length > phasesMax) all.shift()
   }
+
+  /** Adds up the waits of a period by their purpose, without the short ones. */
+  spentIn({ from, to, rest }: Period): readonly SpentWait[] {
+    const totals = new Map<string, SpentWait>()
+    const spans = [{ from: 0, wait: undefined }, ...this.#spans]
+    spans.forEach(({ from: start, wait = rest }, index) => {
+      const micros = Math.min(to, spans[index + 1]?.from ?? to) - Math.max(from, start)
+      if (!wait || micros <= 0) return
+      const { owner, purpose } = wait
+      const { setting = wait.setting, micros: before = 0 } = totals.get(purpose) ?? {}
+      totals.set(purpose, { owner, purpose, setting, micros: before + micros })
+    })
+    return [...totals.values()].filter(({ micros }) => micros >= namedWaitMin)
+  }
 }
 
-/** Returns the most serious phase. Undefined if there is no problem. */
+/** Undefined without waits. */
+export function spentText(waits: readonly SpentWait[]): string | undefined {
+  const [owner, other] = new Set(waits.map((one) => one.owner))
+  const parts = waits.map(
+    ({ micros, purpose, setting }) =>
+      `${durationText(micros)} ${purpose}${setting ? ` (${setting})` : ''}`,
+  )
+  return owner && `${other ? 'Kubernetes' : capitalize(owner)} waited ${formatList(parts)}.`
+}
+
+/** Returns the most serious phase, with its wait. Empty if there is no problem. */
 function phaseOf(
   problems: readonly Entry[],
-  objects: ObjectStore,
-): Omit<Phase, 'from'> | undefined {
-  const labels = problems.map((entry) => labelOf(entry, objects))
+  facts: Facts,
+): readonly [Omit<Phase, 'from'>?, NamedWait?] {
+  const waits = problemsOf({ entries: problems }).map((entry) => waitOf(entry, facts))
   for (const [kind, tone] of Object.entries(phaseTones)) {
-    const found = labels.filter(([one]) => one === kind)
-    if (found.length === 0) continue
-    const subjects = [...new Set(found.flatMap((label) => label.slice(1)))].sort()
+    const found = waits.filter(({ phase }) => phase === kind)
+    if (!found[0]) continue
+    const subjects = [...new Set(found.flatMap((one) => one.subjects ?? []))].sort()
     const label = `${kind} ${namesOrCount(subjects, 'node')}`.trim()
-    return { label, tone, isWait: kind === 'waiting for' }
+    return [
+      { label, tone, isWait: kind === 'waiting for' },
+      found.find(({ setting }) => setting) ?? found[0],
+    ]
   }
-  return undefined
-}
-
-function labelOf({ type, state, cause, wait, counts, pod }: Entry, objects: ObjectStore): Label {
-  switch (cause?.type) {
-    case 'noQuorum':
-    case 'mastersOff':
-    case 'mastersReset':
-      return ['no quorum']
-    case 'electing':
-      return ['electing']
-    case 'noLeader':
-    case 'noLease':
-      return ['no leader']
-    case 'takeover':
-      return ['taking over']
-    case 'podsLost':
-      if (cause.fate === 'stopping') return ['stopping']
-      if (cause.fate === 'returning') return ['starting']
-      return counts?.reportedReady ? ['unnoticed'] : ['waiting for', ...cause.machines]
-    case 'staleRules':
-      return ['waiting for', ...cause.all]
-    case 'storage':
-      return ['waiting for', 'a volume']
-  }
-  if (type === 'control-plane') return ['API unreachable']
-  if (wait?.type === 'nodeNotReady') return ['unnoticed']
-  if (wait?.type === 'gracePeriod' || wait?.type === 'shutdown') return ['stopping']
-  if (wait?.type === 'schedule') return ['scheduled']
-  if (wait && type === 'autoscaler') return ['autoscaling']
-  // A container's first restart has no delay.
-  if (wait?.type === 'backOff' && wait.until !== undefined) return ['back-off']
-  if (state !== 'stuck') return [counts?.old ? 'updating' : 'starting']
-  if (type === 'service' && cause && 'machine' in cause) return ['waiting for', cause.machine]
-  const found = objects.get<Pod>('Pod', pod ?? '')
-  return found && !found.spec.nodeName ? ['Pending'] : ['stuck']
+  return []
 }

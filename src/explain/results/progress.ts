@@ -64,6 +64,11 @@ function podProgress(group: ActionGroup, diagnosis: Diagnosis, now: Micros): rea
   if (isPulling && now > group.from + pullTimeMin)
     return [...count, 'The kubelets are pulling images.']
   if (!last) return count
+  if (last.cause?.type === 'rescaling')
+    return [
+      `The autoscaler waits${last.cause.to < last.cause.from ? ', in case the load returns' : ''}. ${longText(last, now)}`,
+      ...count,
+    ]
   const isNamed = last.type === 'service' || (workloads.length === 1 && workloads[0] === last)
   // Beside ready pods, the container's name alone would read as one of theirs.
   const text = longText(last, now).replace(/^Container/, (word) =>

@@ -8,7 +8,7 @@ import type { Effect } from '../../lab/explanations/effect'
 import type { ActionReport } from '../../lab/explanations/result'
 import type { ActionId } from '../../sim/actions'
 import type { CauseStep } from '../../sim/causes'
-import type { Micros } from '../../sim/time'
+import { type Micros, minutes } from '../../sim/time'
 import type { Visit } from '../captions/cluster-facts'
 import { diagnose } from '../diagnosis/diagnose'
 import type { Facts } from '../diagnosis/facts'
@@ -19,14 +19,14 @@ import { WORKLOAD_TYPES } from '../references/pod-template'
 import { writtenRevision } from '../stories/helm-steps'
 import { ActionGroup, isRoutine } from './action-group'
 import { AssessmentTimer, type Clock } from './assessment-timer'
-import { ChangeReader } from './changes'
+import { ChangeReader, replicasOf } from './changes'
 import { isHarm } from './incident'
+import { type InterimNotes, interimNotes } from './interim'
 import { outcomeOf } from './outcomes'
 import { Phases } from './phases'
-import { type ProblemNotes, problemNotes } from './problem-line'
 import { reportOf } from './report'
 
-/** The lab commands that only send requests, or prepare a copy of a cluster. They get no result. */
+/** The lab commands that only send requests, or prepare a cluster. They get no result. */
 const neutralCommands: ReadonlySet<string> = new Set<LabCommand['type']>([
   'startTraffic',
   'stopTraffic',
@@ -34,6 +34,7 @@ const neutralCommands: ReadonlySet<string> = new Set<LabCommand['type']>([
   'typeLine',
   'addStandIns',
   'addDisks',
+  'describeImage',
 ])
 /** The steps with which a typed line changes something through `exec` or `ssh`. */
 const shellChanges: ReadonlySet<string> = new Set([
@@ -42,6 +43,9 @@ const shellChanges: ReadonlySet<string> = new Set([
   'processStart',
   'shutDown',
 ])
+
+/** An autoscaler has measured a new load, or taken its next step, within this time. */
+const autoscalerLag = minutes(2)
 
 export interface ResultSources extends Clock, Steps {
   /** The cluster at this instant, without what differs between replays. Not called during a write. */
@@ -71,9 +75,13 @@ export class Results {
   #action: ActionId = 0
   /** The lab command that the cluster is performing. */
   #command: CauseStep | undefined
+  /** When the user last changed the traffic or the cluster. Undefined once a resize counts from it. */
+  #inputAt: Micros | undefined
+  /** The latest group that an autoscaler began, with its direction. */
+  #resize: { readonly group: ActionGroup; readonly isUp: boolean } | undefined
   /** Undefined before the first assessment. */
   #assessed:
-    | { readonly at: Micros; readonly diagnosis: Diagnosis; readonly notes?: ProblemNotes }
+    | { readonly at: Micros; readonly diagnosis: Diagnosis; readonly notes?: InterimNotes }
     | undefined
 
   constructor(sources: ResultSources) {
@@ -87,7 +95,13 @@ export class Results {
     const group = this.#group
     if (!group) return undefined
     const { now, facts } = this.#sources
-    const report = reportOf(group, { diagnosis, now: now(), facts, notes: this.#assessed?.notes })
+    const report = reportOf(group, {
+      diagnosis,
+      now: now(),
+      facts,
+      phases: this.phases,
+      notes: this.#assessed?.notes,
+    })
     return { ...report, action: this.#action }
   }
 
@@ -107,6 +121,7 @@ export class Results {
     const write = writeOf(step)
     if (write) this.#readWrite(step, write)
     else if (isInput && (detail as LabCommand | undefined)?.type === verb) {
+      if (verb.endsWith('Traffic')) this.#inputAt = step.time
       if (!neutralCommands.has(verb)) this.#command = step
     } else if (this.#isFirstShellChange(step)) this.#join(step)
     for (const effect of effects) this.#readEffect(effect, step)
@@ -148,7 +163,8 @@ export class Results {
     const isAutoscaling =
       step.actor === 'horizontal-pod-autoscaler' && write.subresource === 'scale'
     if (step.actor === 'user' || isAutoscaling) {
-      const group = this.#join(step)
+      const isUp = (replicasOf(write.after) ?? 0) > (replicasOf(write.before) ?? 0)
+      const group = this.#join(step, isAutoscaling ? this.#resizeGroup(step, isUp) : undefined)
       const revision = writtenRevision(step)
       if (revision) group.addRevision(revision)
       if (object.metadata.labels?.owner !== 'helm') group.addChange(this.#changes.read(step, write))
@@ -167,12 +183,27 @@ export class Results {
   }
 
   /** Returns the group that an input belongs to: the open one, or else a new one. */
-  #join(step: CauseStep): ActionGroup {
-    const group = this.#group?.accepts(step) ? this.#group : this.#begin(step)
+  #join(step: CauseStep, resize?: ActionGroup): ActionGroup {
+    const group = resize ?? (this.#group?.accepts(step) ? this.#group : this.#begin(step))
+    if (!resize) this.#inputAt = step.time
     group.addInput(step)
     this.#unclaimed.length = 0
     this.#action = Math.max(this.#action, step.action?.id ?? 0)
     return group
+  }
+
+  /** An autoscaler's waits and steps in one direction share a group, which counts from the user's input. */
+  #resizeGroup(step: CauseStep, isUp: boolean): ActionGroup {
+    const [last, inputAt] = [this.#group, this.#inputAt]
+    const isRecent = (time: Micros) => last?.isOpen || step.time < time + autoscalerLag
+    const isResize = last && last === this.#resize?.group
+    const goesOn =
+      isResize && inputAt === undefined && isUp === this.#resize?.isUp && isRecent(last.step.time)
+    if (last && (goesOn || (!isResize && last.accepts(step)))) return last
+    const time = inputAt !== undefined && isRecent(inputAt) ? inputAt : step.time
+    this.#inputAt = undefined
+    this.#resize = { group: this.#begin({ ...step, time }), isUp }
+    return this.#resize.group
   }
 
   #begin(step: CauseStep): ActionGroup {
@@ -191,16 +222,19 @@ export class Results {
     if (!this.#group?.isOpen) this.#openUnasked(diagnosis, { ...latestStep, time: changedAt })
     const group = this.#group
     for (const { effect, step } of this.#unclaimed.splice(0)) {
-      if (group?.isOpen || group?.has(step.action)) group.addEffect(effect, step.action)
+      if (group?.isOpen || group?.has(step.action) || group?.isRepeatedBy(effect))
+        group.addEffect(effect, step.action)
     }
     if (group) {
       group.update({ diagnosis, previous: this.#assessed?.diagnosis, objects, changedAt })
       const obstacles = group.obstaclesAmong(group.problems)
       const outcome = obstacles.length > 0 ? undefined : outcomeOf(group, diagnosis, facts)
       group.conclude(outcome, now, this.#sources.oldestVisit())
-      this.phases.update([...obstacles, ...(group.incident?.harm ?? [])], objects, changedAt)
+      const mistakes = group.problems.filter(({ object, counts, via }) => object && !counts && !via)
+      const held = [...obstacles, ...(group.incident?.harm ?? [])]
+      this.phases.update(held[0] ? held : mistakes, facts, changedAt)
     }
-    this.#assessed = { at: now, diagnosis, notes: group && problemNotes(group, diagnosis, facts) }
+    this.#assessed = { at: now, diagnosis, notes: group && interimNotes(group, diagnosis, facts) }
     this.#timer.afterAssessment(group, objects.list('Pod').length)
   }
 
@@ -226,8 +260,10 @@ export class Results {
     const problems = group.problemsIn({ entries: changed })
     const isRepaired = changed.some(({ id }) => stateBefore(id) === 'stuck')
     if (!isRepaired && !disruption && problems.length === 0) return
-    const next = group.isAftermath(problems, step.time) ? group : this.#begin(step)
-    next.reopen(problems)
+    const resize = problems.map(({ cause }) => cause).find((cause) => cause?.type === 'rescaling')
+    if (group.isAftermath(problems, step.time)) group.reopen(problems)
+    else if (resize) this.#resizeGroup(step, resize.to > resize.from).reopen(problems)
+    else this.#begin(step).reopen(problems)
   }
 }
 

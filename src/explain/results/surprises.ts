@@ -1,5 +1,6 @@
 // What Kubernetes doesn't do, although a newcomer expects it after an action.
 import type { Node, Pod } from '../../api/generated/core-v1'
+import { isReady } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { controllerOf } from '../../api/object'
 import { machineNames, machineOf } from '../../lab/diagnosis/alarms'
@@ -12,7 +13,9 @@ import type { ActionGroup } from './action-group'
 import { oldConfiguration } from './no-effect'
 
 export const faultSurprises = (diagnosis: Diagnosis, facts: Facts): readonly string[] =>
-  [withoutApi(diagnosis), stillRunning(diagnosis, facts)].flatMap((text) => text ?? [])
+  [withoutApi(diagnosis), lostDns(diagnosis, facts), stillRunning(diagnosis, facts)].flatMap(
+    (text) => text ?? [],
+  )
 
 export function outcomeSurprises(
   group: ActionGroup,
@@ -38,6 +41,20 @@ function withoutApi(diagnosis: Diagnosis): string | undefined {
   return cause?.type === 'balancerDown' && isRunning
     ? 'Your pods keep running, but without heartbeats Kubernetes treats them as lost.'
     : undefined
+}
+
+/** Without a control plane, a DNS pod that has stopped stays in its Service. */
+function lostDns(diagnosis: Diagnosis, { objects, machinery }: Facts): string | undefined {
+  if (['control-plane', 'dns'].some((id) => entryOf(diagnosis, id)?.state !== 'stuck'))
+    return undefined
+  const pods = objects
+    .listIn<Pod>('Pod', 'kube-system')
+    .filter((pod) => pod.metadata.labels?.['k8s-app'] === 'kube-dns' && isReady(pod))
+  const { length } = pods.filter((pod) => machinery?.runs(pod) === false)
+  if (length === 0) return undefined
+  return length < pods.length
+    ? `${length} of ${pods.length} DNS pods stopped too, so some name lookups fail.`
+    : 'DNS stopped too, so name lookups fail.'
 }
 
 /** A kubelet that is cut off or stopped doesn't learn that its pods were evicted. */

@@ -2,7 +2,7 @@
 
 import type { Micros } from '../../sim/time'
 import { groupBy } from '../../std/group-by'
-import { endOfLine, sentencesOf } from '../explanations/result'
+import { endOfLine } from '../explanations/result'
 import { formatCount, formatList } from '../explanations/words'
 import { areStaggered, type Entry } from './diagnosis'
 import { leadText, longText, problemsOf, sourceText } from './text'
@@ -51,33 +51,44 @@ export function appAlarms(entries: readonly Entry[]): readonly Entry[] {
     .sort((a, b) => rank(a) - rank(b))
 }
 
-/**
- * Returns a statement of one or more sentences for each cause. `notes` follow the statement about the
- * machines. Empty if there are neither alarms nor notes.
- */
-export function alarmTexts(
-  entries: readonly Entry[],
-  now: Micros,
-  notes: readonly string[] = [],
-): readonly string[] {
-  const plane = entries.find((one) => one.type === 'control-plane' && isAlarm(one))
-  const planeText = plane ? longText(plane, now) : ''
-  const [machine = '', ...machines] = machineTexts(entries, now)
+/** A statement of one or more sentences, with the first of the entries that it is about. */
+export interface Alarm {
+  readonly text: string
+  readonly entry: Entry
+}
+
+/** Whether the control plane is down, so that its cause matters more than any machine's. */
+export const isOutage = ({ type, state, cause }: Entry): boolean =>
+  type === 'control-plane' && (state === 'stuck' || machineOutages.includes(cause?.type ?? ''))
+
+/** Returns the statements for a single line, which only lists the machines of an outage. */
+export function alarmTexts(entries: readonly Entry[], now: Micros): readonly string[] {
+  const isListed = entries.some(isOutage)
+  return alarmsOf(entries, now).flatMap(({ text, entry }) =>
+    isListed && entry.type === 'machine' ? [endOfLine, text] : text,
+  )
+}
+
+/** Returns an alarm for each cause. */
+export function alarmsOf(entries: readonly Entry[], now: Micros): readonly Alarm[] {
+  const planes = entries
+    .filter((one) => one.type === 'control-plane' && isAlarm(one))
+    .map((entry) => ({ entry, text: longText(entry, now) }))
+  const [plane] = planes
+  const machines = machineAlarms(entries, now)
   const app = appAlarms(entries)
   const stuck = app.filter(({ state }) => state === 'stuck')
-  if (plane && (plane.state === 'stuck' || machineOutages.includes(plane.cause?.type ?? ''))) {
+  if (plane && isOutage(plane.entry)) {
     // Without a control plane, the API shows no second failure, so the line must name it.
     const second =
       app.find(({ object, cause }) => object && cause?.type === 'onlyNodeDown') ??
       app.find(({ object, cause }) => object && cause?.type === 'deadEndpoint') ??
       app.find(({ object, cause }) => object && cause?.type === 'podsLost' && !cause.isRunning)
-    const lead = second
-      ? [planeText.replace(/\. .*/, '.'), ...appTexts([second], now)]
-      : [planeText]
+    const text = second
+      ? `${plane.text.replace(/\. .*/, '.')} ${appText([second], now)}`
+      : plane.text
     const mistakes = stuck.filter((one) => one.source?.type === 'object')
-    return [...lead, ...notes, ...appTexts(mistakes, now), endOfLine, machine, ...machines].filter(
-      Boolean,
-    )
+    return [{ ...plane, text }, ...grouped(mistakes, now), ...machines]
   }
   // The cause of failing requests doesn't say what happened to the machine.
   const own = stuck.filter((one) => one.counts || !isFromFault(one))
@@ -87,17 +98,17 @@ export function alarmTexts(
       !own.includes(one) &&
       (one.counts || (!namedOrigins.has(originOf(one)) && (one.object || one === app[0]))),
   )
-  const [first = '', ...ownTexts] = appTexts(own, now)
-  const restTexts = appTexts(rest, now)
-  // A pod that stays lost leaves room for those that are going to be replaced.
-  const [lead, , fate] = own[0]?.cause?.type === 'podsLost' && rest[0] ? sentencesOf(first) : []
-  const front = fate ? [`${lead} ${fate}`, restTexts[0] ?? ''] : [first]
-  const all = [...front, ...ownTexts, machine, planeText, ...notes, ...restTexts, ...machines]
-  return all.filter(Boolean)
+  return [
+    ...grouped(own, now),
+    ...machines.slice(0, 1),
+    ...planes,
+    ...grouped(rest, now),
+    ...machines.slice(1),
+  ]
 }
 
 /** Machines with the same cause share a sentence. Those that are on their way come first. */
-function machineTexts(entries: readonly Entry[], now: Micros): readonly string[] {
+function machineAlarms(entries: readonly Entry[], now: Micros): readonly Alarm[] {
   const rank = ({ state, cause }: Entry) =>
     state === 'waiting' ? 0 : cause?.type === 'linkCut' ? 2 : 1
   const machines = problemsOf({ entries })
@@ -105,25 +116,29 @@ function machineTexts(entries: readonly Entry[], now: Micros): readonly string[]
     .sort((a, b) => rank(a) - rank(b))
   return [...groupBy(machines, ({ cause }) => cause?.type ?? '')].flatMap(([type, group]) => {
     if (group.length === 1 || !predicates[type])
-      return group.slice(0, type === 'linkCut' ? 1 : 2).map((entry) => longText(entry, now))
-    return `${machineNames(group.map(machineOf))} ${predicates[type]}.`
+      return group
+        .slice(0, type === 'linkCut' ? 1 : 2)
+        .map((entry) => ({ entry, text: longText(entry, now) }))
+    return { entry: group[0]!, text: `${machineNames(group.map(machineOf))} ${predicates[type]}.` }
   })
 }
 
 /** Entries with one source share a statement, and so do lost pods with one fate. */
-function appTexts(entries: readonly Entry[], now: Micros): readonly string[] {
+function grouped(entries: readonly Entry[], now: Micros): readonly Alarm[] {
   const groups = groupBy(entries, (one) =>
     one.counts && one.cause?.type === 'podsLost' ? one.cause.fate : originOf(one),
   )
-  return [...groups.values()].map((group) => {
-    const entry = group[0]!
-    if (entry.counts && entry.cause?.type === 'podsLost') return lostPodsText(group, now)
-    const text = longText(entry, now)
-    if (!entry.object || !isFromFault(entry)) return `${leadText(entry)} ${text}`.trim()
-    if (entry.type === 'service') return text
-    const isStuck = entry.counts && entry.state === 'stuck'
-    return `${isStuck ? `${entry.object.name} can't heal yet.` : leadText(entry)} ${text}`
-  })
+  return [...groups.values()].map((group) => ({ entry: group[0]!, text: appText(group, now) }))
+}
+
+function appText(group: readonly Entry[], now: Micros): string {
+  const entry = group[0]!
+  if (entry.counts && entry.cause?.type === 'podsLost') return lostPodsText(group, now)
+  const text = longText(entry, now)
+  if (!entry.object || !isFromFault(entry)) return `${leadText(entry)} ${text}`.trim()
+  if (entry.type === 'service') return text
+  const isStuck = entry.counts && entry.state === 'stuck'
+  return `${isStuck ? `${entry.object.name} can't heal yet.` : leadText(entry)} ${text}`
 }
 
 function lostPodsText(group: readonly Entry[], now: Micros): string {

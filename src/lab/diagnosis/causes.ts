@@ -93,7 +93,7 @@ const controlPlaneCauses = {
   /** `roles` are `the controller manager` and `the scheduler`. */
   takeover: ({ roles, hasStandby }: { roles: Names; hasStandby: boolean }, when: string) => [
     'taking over',
-    `${capitalize(formatList(roles))} ${pluralize(roles.length, 'has')} no leader. ${hasStandby ? 'A standby' : 'The restarted process'} takes over${when.replace(' in', ' within') || ' when the old Lease has expired'}.`,
+    `${capitalize(formatList(roles))} ${pluralize(roles.length, 'has')} no leader. ${hasStandby ? 'A standby' : 'The restarted process'} takes over after the old Lease expires${when}.`,
   ],
   noLeader: ({ roles }: { roles: Names }) => [
     'no leader',

@@ -30,6 +30,9 @@ export function leadText({ type, object, state, counts, cause, isPartial }: Entr
   if (!object) return ''
   const { kind, name } = object
   if (kind === 'Job' && cause?.type === 'jobFailed') return `Job ${name} is over.`
+  if (kind === 'Job' && state === 'stuck')
+    return `Job ${name} ${counts?.wanted ? "isn't succeeding" : 'has failed'}.`
+  if (type === 'service' && cause?.type === 'noMatch') return `Service ${name} has no pods.`
   if (!counts || state === 'unknown') {
     const verb = { waiting: 'is waiting', stuck: 'is stuck', unknown: "can't be checked" }[state]
     const isFailing = state === 'stuck' && (type === 'service' || type === 'route')

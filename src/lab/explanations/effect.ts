@@ -39,6 +39,8 @@ export interface Reasons {
     | 'memory'
     | 'podChanged'
     | 'reboot'
+  /** An init container that held up its pod has succeeded. The detail is its name. */
+  initialized: 'finished'
   /** For `labels`, those that the pod has lost. */
   released: 'labels' | 'orphaned'
   adopted: 'labels'

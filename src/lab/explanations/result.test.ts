@@ -1,7 +1,14 @@
 import { expect, it } from 'vitest'
-import { endOfLine, fitLine } from './result'
+import { type ActionReport, endOfLine, fitLine, formatReport, wholeLine } from './result'
 
 const words = (count: number) => Array(count).fill('a').join(' ')
+
+it('prints each place whole on its own line, and each sentence once', () => {
+  const cause = `Got “${words(40)}”.`
+  const problem = { ...wholeLine(['X.', cause]), more: ['Z.'] }
+  const report = { ...wholeLine(['A.', 'A. B.']), problem } as unknown as ActionReport
+  expect(formatReport(report)).toBe(`A. B.\nX. ${cause}\nZ.\n`)
+})
 
 it.each([
   ['a fourth sentence', ['B.', 'C. D.'], 'B. C.'],

@@ -1,11 +1,11 @@
 // The progress and the result of the user's latest action. `explain/results` computes them.
 import type { ActionId } from '../../sim/actions'
 import type { StepId } from '../../sim/causes'
-import type { Micros } from '../../sim/time'
+import { type Micros, seconds } from '../../sim/time'
 import type { Source, Wait } from '../diagnosis/diagnosis'
 import type { Effect, Happening } from './effect'
 
-/** What the narrator shows: a headline, and at most two more sentences. */
+/** What a place of the narrator shows: a headline, and the sentences that follow it. */
 export interface Line {
   readonly text: string
   readonly detail: string
@@ -22,6 +22,8 @@ export type OutcomeType =
   | 'drained'
   | 'deleted'
   | 'healed'
+  /** Workloads were created in a system namespace. */
+  | 'installed'
   /** Machines have returned or joined. */
   | 'back'
   /** The headline is an effect, or only introduces one. */
@@ -31,16 +33,54 @@ export type OutcomeType =
   /** The line says that no pod was affected, or why none was. */
   | 'noEffect'
 
-/** Actions that overlap share one report. It is worded from one diagnosis. */
-export interface ActionReport extends Line {
+/** A wait that has held up an action. */
+export interface NamedWait {
+  /** The component that waited, such as `the kubelet`. */
+  readonly owner: string
+  /** Continues “waited 5 s”: `for heartbeats`. */
+  readonly purpose: string
+  /** The field or flag that made it, with its value if an object states that. Undefined if none did. */
+  readonly setting?: string | undefined
+}
+
+/** A result names each wait of this length or more. */
+export const namedWaitMin: Micros = seconds(5)
+
+export type SpentWait = NamedWait & { readonly micros: Micros }
+
+/** The narrator's second place: what is wrong now. `more` has the other causes. */
+export interface Problem extends Line {
+  /** `bad` if it is stuck because of the latest action. */
+  readonly tone: 'warn' | 'bad'
+  /** The field at which the cause begins. Undefined if it has none. */
+  readonly source?: Extract<Source, { type: 'object' }> | undefined
+}
+
+/** How the first place accounts for an effect: by its headline's counts, in words, or in a count. */
+export type Mention = 'implied' | 'named' | 'counted'
+
+/**
+ * Actions that overlap share one report, which is worded from one diagnosis. Its own text is the
+ * narrator's first place: the action, and what Kubernetes has done about it.
+ */
+export interface ActionReport extends Omit<Line, 'more'> {
+  /** Undefined while all is well, and during an ordinary start. */
+  readonly problem?: Problem | undefined
+  /** The duration in the headline. Undefined if it has none. */
+  readonly micros?: Micros | undefined
+  /** The waits that the first place names. */
+  readonly spent: readonly SpentWait[]
+  /** When a failing Job starts its next pod. Undefined if none is going to. */
+  readonly retryAt?: Micros | undefined
   /** The latest action that has changed something. 0 if none has. */
   readonly action: ActionId
   /** Undefined while the line is about progress or problems. */
   readonly outcome?: OutcomeType | undefined
   /** The ids of the entries of the diagnosis that the line is about. */
   readonly entries: readonly string[]
-  /** All effects so far, of which the line names the most important. */
-  readonly effects: readonly (Happening & Pick<Effect, 'count'>)[]
+  /** All effects so far. Those on a Service's endpoints have no `mention`. */
+  readonly effects: readonly (Happening &
+    Pick<Effect, 'count'> & { readonly mention?: Mention | undefined })[]
   /** The number of failed visits that the line counts or gives as a share. Undefined if it has none. */
   readonly failedVisits?: number | undefined
   /** The step of the user's latest input that belongs to it. */
@@ -54,13 +94,17 @@ export interface ActionReport extends Line {
   readonly waits: readonly Wait[]
   /** Whether the line names something that a working app lacks, such as an external address. */
   readonly hasRemark?: boolean | undefined
-  /** The field at which the line's cause begins. Undefined if it has none. */
-  readonly source?: Extract<Source, { type: 'object' }> | undefined
 }
 
-/** Returns a line's words without its counts and times. While they stay, the line is the same news. */
-export const wordingOf = ({ text, detail }: Pick<Line, 'text' | 'detail'>): string =>
-  `${text} ${detail}`
+type Places = Pick<ActionReport, 'text' | 'detail' | 'problem'>
+
+/** Returns the sentences of both places. */
+export const placesText = ({ text, detail, problem }: Places): string =>
+  [text, detail, problem?.text, problem?.detail].filter(Boolean).join(' ')
+
+/** Returns the words without their counts and times. While they stay, they are the same news. */
+export const wordingOf = (places: Places): string =>
+  placesText(places)
     .replace(/(?<![\w:.-])\d[\d:%]*( (s|min|h)\b)?|\b(is|are|has|have)\b|s\b/g, '')
     .replace(/\s+/g, ' ')
 
@@ -70,6 +114,12 @@ const wordsMax = 35
 /** A period inside a quotation doesn't end a sentence. */
 export const sentencesOf = (text: string): readonly string[] =>
   text.split(/(?<=\.) (?![^“]*”)/).filter(Boolean)
+
+/** Makes a place of all the statements, with each sentence once. */
+export function wholeLine(statements: readonly (string | false | undefined)[]): Omit<Line, 'more'> {
+  const [text = '', ...rest] = new Set(statements.flatMap((one) => sentencesOf(one || '')))
+  return { text, detail: rest.join(' ') }
+}
 
 /** Among statements, it marks that the rest is only listed. */
 export const endOfLine = '\n'
@@ -98,10 +148,12 @@ export function fitLine(statements: readonly (string | false | undefined)[]): Li
   return { text: shown[0] ?? '', detail: shown.slice(1).join(' '), more }
 }
 
-/** The output of `lab result`: the line, and then each further statement. */
+/** The output of `lab result`: a line for each place, and for each further cause. */
 export function formatReport(report: ActionReport | undefined): string {
   if (!report) return 'There is no result yet. Apply a manifest, or power off a machine.\n'
   const line = `${report.isOpen && report.tone !== 'bad' ? 'In progress: ' : ''}${report.text} ${report.detail}`
+  const { problem } = report
+  const causes = problem ? [placesText(problem), ...problem.more] : []
   // A user's text can have control characters.
-  return [line, ...report.more].map((one) => `${one.replace(/\p{Cc}+/gu, ' ').trim()}\n`).join('')
+  return [line, ...causes].map((one) => `${one.replace(/\p{Cc}+/gu, ' ').trim()}\n`).join('')
 }

@@ -4,6 +4,7 @@
 const PLURALS: { readonly [word: string]: string } = {
   recovery: 'recoveries',
   Recovery: 'Recoveries',
+  try: 'tries',
   is: 'are',
   was: 'were',
   has: 'have',

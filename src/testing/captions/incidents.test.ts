@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { readyCondition } from '../../api/machinery/conditions'
 import { NODES, PODS, SERVICES } from '../../api/resources'
 import { bucketsMax } from '../../explain/captions/history'
+import { placesText } from '../../lab/explanations/result'
 import { durationText } from '../../lab/explanations/words'
 import type { HistoryInspection, IncidentsInspection } from '../../lab/inspections/history'
 import type { ClusterSpec } from '../../lab/spec/spec'
@@ -22,8 +23,8 @@ function start(manifest: string, spec: Partial<ClusterSpec> = {}) {
   c.advance(seconds(30))
   const incidents = () => narration.inspect({ kind: 'incidents' }, c.now) as IncidentsInspection
   const result = () => {
-    const { text = '', detail = '' } = c.cluster.results.report(c.cluster.diagnose()) ?? {}
-    return `${text} ${detail}`.trim()
+    const report = c.cluster.results.report(c.cluster.diagnose())
+    return report ? placesText(report) : ''
   }
   return {
     c,
@@ -76,7 +77,7 @@ it("agrees with the pods' conditions and the traffic counters about a dead worke
   c.advance(seconds(3))
   const { failed, answered, lastFailure } = c.state.traffic![0]!
   const [, healed, failing] =
-    /^Healed after (.*)\. A third of the visits failed during the first (\d+) s\./.exec(
+    /^Healed after (.*?)\. .* replaced\. A third of the visits failed during the first (\d+) s\./.exec(
       result(),
     ) ?? [result()]
   expect(healed).toBe(durationText(to - from))
@@ -173,7 +174,7 @@ it("doesn't credit Kubernetes with what the user has repaired", () => {
   stayBroken(seconds(20))
   c.machine(node).powerOn()
   c.advance(seconds(30))
-  expect(result()).toMatch(/^Recovered after 2\d s, with your help\. .* restarted it\.$/)
+  expect(result()).toMatch(/^Recovered after 2\d s, with your help\. .* restarted it\./)
   c.machine(node).powerOff()
   stayBroken(minutes(1))
   c.delete(NODES, node)
@@ -223,7 +224,7 @@ it('reports a dead master, a lost quorum, and a deleted pod', () => {
   const leader = c.expectLeader()
   c.machine(leader).powerOff()
   c.advance(seconds(30))
-  expect(result()).toMatch(new RegExp(`^Healed after \\d+ s\\. ${c.etcdLeader} leads etcd`))
+  expect(result()).toMatch(new RegExp(`^Healed after \\d+ s\\..* ${c.etcdLeader} leads etcd`))
   expect(phases()[1]).toBe('electing')
   c.delete(PODS, `default/${podsOf(c, 'web')[0]!.metadata.name}`)
   c.advance(seconds(10))
@@ -243,7 +244,7 @@ it('promises a restart for an edited manifest, but not for a removed one', () =>
   expect(edited).toContain('takes over')
   expect(edited).not.toContain('No working master')
   type(`ssh master-1 mv ${path} /root`, 3)
-  expect([result(), phases().at(-1)]).toEqual([expect.stringMatching(/^No working/), 'no leader'])
+  expect([result(), phases().at(-1)]).toEqual([expect.stringMatching(/No working/), 'no leader'])
 })
 
 it('keeps a healed incident out of the next result', () => {

@@ -70,7 +70,8 @@ export class EffectRules {
     if (isOpen) return
     check(outcome !== 'noEffect' || due.length === 0, `misses ${due[0]?.step.object?.name}`)
     const isExplained =
-      effects.length + entries.length > 0 || outcome === 'noEffect' || outcome === 'cause'
+      effects.length + entries.length > 0 ||
+      ['noEffect', 'cause', 'installed'].includes(outcome ?? '')
     check(isExplained, 'has no effect and no cause, and does not say so')
   }
 }

@@ -99,6 +99,7 @@ export const diagnosisRareEvents = [
   'a part of the app was stuck',
   'a wait lasted until its deadline',
   'a result counted the failed visits',
+  'a result accounted for a long action',
 ] as const
 
 export type RareEvent = (

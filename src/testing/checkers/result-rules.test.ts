@@ -8,6 +8,8 @@ import { InvariantReporter } from './reporter'
 import { ResultRules } from './result-rules'
 import { VisitRules } from './visit-rules'
 
+const eviction = { type: 'ended', reason: 'taint', detail: '', count: 7 } as const
+
 let check: (bug: Partial<ActionReport>) => void
 
 beforeAll(() => {
@@ -28,6 +30,7 @@ beforeAll(() => {
     visits.checkResult(report, [0])
   }
   check({})
+  c.perform({ type: 'startTraffic', from: 'outside', url: 'http://web.default:81', perSecond: 1 })
   c.advance(seconds(45))
 })
 
@@ -43,6 +46,11 @@ it.each<[string, string, Partial<ActionReport>]>([
     { effects: [{ type: 'ended', reason: 'preempted', detail: '', count: 1 }] },
   ],
   ['DG15', 'denies its effect', { outcome: 'noEffect' }],
+  ['DG17', 'leaves out an eviction', { effects: [eviction] }],
+  ['DG17', 'takes an eviction for granted', { effects: [{ ...eviction, mention: 'implied' }] }],
+  ['DG17', "doesn't count the rest", { effects: [{ ...eviction, mention: 'counted' }] }],
+  ['DG18', 'names no wait of a long action', { micros: seconds(31) }],
+  ['DG19', 'is green while requests fail', { tone: 'good' }],
 ])('%s catches a result that %s', (rule, _, bug) => {
   expect(() => check(bug)).toThrow(rule)
 })

@@ -1,8 +1,9 @@
 import { nodeDeletionCause } from '../../client/causes'
 import type { Diagnosis, Entry } from '../../lab/diagnosis/diagnosis'
-import type { ActionReport } from '../../lab/explanations/result'
+import { type ActionReport, placesText } from '../../lab/explanations/result'
 import type { Micros } from '../../sim/time'
 import type { Scenario } from '../scenario/scenario'
+import { AccountRules } from './account-rules'
 import { mayOutlastResult, resultDelayMax } from './diagnosis-exemptions'
 import { EffectRules } from './effect-rules'
 import type { InvariantReporter } from './reporter'
@@ -10,12 +11,12 @@ import type { InvariantReporter } from './reporter'
 /** What would be wrong with a report, and whether the report is free of that. */
 type Claim = readonly [fault: string, holds: boolean]
 
-function* formOf(line: string): Generator<Claim> {
-  yield [
-    'has the wrong number of sentences',
-    line !== '' && line.replace(/“.*?”/g, '').split('. ').length <= 3,
-  ]
-  yield ['has too many words', line.split(' ').length <= 35]
+function* formOf(report: ActionReport): Generator<Claim> {
+  const { text, detail, problem } = report
+  const line = placesText(report)
+  yield ['has no headline', text !== '']
+  const causes = problem ? [placesText(problem), ...problem.more] : []
+  yield ['repeats a cause', !causes.some((one) => `${text} ${detail}`.includes(one))]
   yield ['lacks a figure', !/undefined|NaN|Infinity|\s-\d/.test(line.replace(/“.*?”/g, ''))]
 }
 
@@ -52,6 +53,7 @@ export class ResultRules {
   readonly #reporter: InvariantReporter
   readonly #c: Scenario
   readonly #effects: EffectRules
+  readonly #accounts: AccountRules
   /** The first sample after the latest input or wait. Undefined while there is a wait. */
   #quietSince: Micros | undefined
 
@@ -59,6 +61,7 @@ export class ResultRules {
     this.#reporter = reporter
     this.#c = c
     this.#effects = new EffectRules(reporter, c.sim)
+    this.#accounts = new AccountRules(reporter, c)
   }
 
   sample(report: ActionReport | undefined, { entries }: Diagnosis): void {
@@ -68,8 +71,8 @@ export class ResultRules {
       return
     }
     const { now } = this.#c
-    const { text, detail, isOpen, actedAt } = report
-    const line = `${text} ${detail}`.trim()
+    const { isOpen, actedAt } = report
+    const line = placesText(report)
     const check = (rule: 'DG11' | 'DG12', [fault, holds]: Claim) =>
       this.#reporter.assert(holds, rule, `"${line}" ${fault}`)
     const waiting = entries.filter(({ state }) => state === 'waiting')
@@ -77,8 +80,9 @@ export class ResultRules {
     check('DG11', ['is no result', !isOpen || now < (this.#quietSince ?? now) + resultDelayMax])
     const awaited = waiting.find((entry) => !mayOutlastResult(entry))
     check('DG11', [`is a result, but ${awaited?.id} is waiting`, isOpen || !awaited])
-    for (const claim of [...formOf(line), ...claimsOf(report, entries, this.#c)])
+    for (const claim of [...formOf(report), ...claimsOf(report, entries, this.#c)])
       check('DG12', claim)
     this.#effects.sample(report)
+    this.#accounts.sample(report)
   }
 }

@@ -1,5 +1,6 @@
 // Applies each example over the demo. examples.txt has the results, and `-u` rewrites it.
 import { expect, it } from 'vitest'
+import { placesText } from '../../lab/explanations/result'
 import { newClusterDefaults } from '../../lab/spec/spec'
 import { openExampleTab, requestEditorAction } from '../../ui/editor/editor-commands'
 import { examples } from '../../ui/editor/examples'
@@ -35,13 +36,11 @@ it.each(examples)('DG11: $id ends with a result', async (example) => {
   expect(report()?.isOpen).toBe(false)
   expect(alarms.size > 0, [...alarms].join('\n')).toBe(broken.includes(example.id))
   // The times and measurements depend on when the page's requests arrive.
-  const result = `${example.id}: ${report()?.text} ${report()?.detail}`.replace(
-    ' No visit failed.',
-    '',
-  )
+  const result = `${example.id}: ${placesText(report()!)}`.replace(' No visit failed.', '')
   transcript.push(
     result
-      .replace(/ after [^.]*\./, ' after …')
+      .replace(/ after (less than )?\d+ (s|min)[^.]*\./, ' after …')
+      .replace(/\d+ min( \d+ s)?|\d+ (s|times)\b|\d:\d\d/g, '…')
       .replace(/[\d.]{7,}|\d+(%|Ki)|worker-\d/g, '…')
       .trim(),
   )

@@ -1,7 +1,7 @@
 // The narrator's lines after ordinary actions on the demo's app. `-u` rewrites transcripts.txt.
 
 import { expect, it } from 'vitest'
-import { wordingOf } from '../../lab/explanations/result'
+import { placesText, wordingOf } from '../../lab/explanations/result'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { demoManifest } from '../../lessons/demo/manifest'
 import { millis, minutes, seconds } from '../../sim/time'
@@ -16,6 +16,9 @@ const patch = (container: string) =>
 const storage = 'accessModes: [ReadWriteOnce], storageClassName: ""'
 const volume = `---\n{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {${storage}, capacity: {storage: 1Gi}, hostPath: {path: /d}}}`
 const claim = `---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {${storage}, resources: {requests: {storage: 1Gi}}}}`
+const failingJob = `---\n{apiVersion: batch/v1, kind: Job, metadata: {name: migrate}, spec: {backoffLimit: 2, template: {spec: {restartPolicy: Never, containers: [{name: main, image: busybox, command: [sh, -c, "sleep 3; exit 1"]}]}}}}`
+const waitForDb =
+  'initContainers: [{name: wait-db, image: busybox, command: [sh, -c, "until nslookup db.default.svc.cluster.local; do sleep 2; done"]}]'
 const undo = 'kubectl rollout undo deploy/welcome'
 
 /** Each line is typed once the one before has its result. */
@@ -173,6 +176,44 @@ const scripts: readonly (readonly [string, Partial<ClusterSpec>, ...string[]])[]
     'lab powerOff master-1',
     'lab powerOff worker-1; sleep 70; lab powerOff worker-2',
   ],
+  [
+    'Waits with a setting',
+    { workers: 1 },
+    `lab stopTraffic; ${apply(failingJob)}; sleep 45`,
+    'kubectl delete job migrate',
+    apply(
+      workload('Deployment', 'api', 'image: nginx').replace(
+        '{ containers',
+        `{ ${waitForDb}, containers`,
+      ),
+    ),
+    'kubectl create service clusterip db --tcp=5432',
+    'kubectl delete all --all',
+    apply(
+      workload(
+        'Deployment',
+        'shy',
+        'image: nginx, readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 30}',
+      ),
+    ),
+    'kubectl run deaf --image=busybox -- sleep 3600',
+    'kubectl delete pod deaf',
+    'minikube addons enable ingress',
+  ],
+  [
+    'An autoscaler',
+    { workers: 1 },
+    'lab stopTraffic; minikube addons enable metrics-server; sleep 30',
+    `kubectl scale deploy welcome --replicas=1; ${patch('resources: {requests: {cpu: 2m}}')}`,
+    'kubectl autoscale deploy welcome --max=5 --cpu=50%',
+    'lab startTraffic outside http://welcome.default --per-second 50; sleep 70',
+    'lab stopTraffic; sleep 70',
+  ],
+  [
+    'Scaling without a leader',
+    { masters: 3 },
+    'lab stopTraffic; lab powerOff master-3; sleep 6; kubectl scale deploy welcome --replicas=4',
+  ],
 ]
 
 /** Types a line, and returns each new wording up to the result. */
@@ -193,6 +234,11 @@ function follow(c: Scenario, rules: ResultRules, line: string): readonly string[
     expect.soft(() => rules.sample(report, c.cluster.recentDiagnosis)).not.toThrow()
     wording = wordingOf(report) + report.isOpen
     lines.push(`  ${report.isOpen ? '…' : '='} ${report.tone}: ${report.text} ${report.detail}`)
+    const { problem } = report
+    if (problem)
+      lines.push(
+        `      ${problem.tone}: ${placesText(problem)}${problem.more[0] ? ` (+${problem.more.length})` : ''}`,
+      )
   }
   return lines.map((one) => one.trimEnd().replace(/-\w{8,10}-\w{5}\b/g, '-*'))
 }

@@ -6,7 +6,7 @@ import {
   storageRareEvents,
 } from '../checkers/reporter'
 import { runMistakes } from './diagnosis/run-mistakes'
-import { runDiagnosisSeed } from './diagnosis/run-seed'
+import { runAccountsSeed, runDiagnosisSeed } from './diagnosis/run-seed'
 import { runSeed, type SeedReport } from './run-seed'
 import { runStorageSeed } from './storage/run-seed'
 
@@ -26,6 +26,11 @@ const profiles: readonly Profile[] = [
   },
   { flag: '--storage', expectedEvents: storageRareEvents, run: runStorageSeed },
   { flag: '--diagnosis', expectedEvents: diagnosisRareEvents, run: runDiagnosisSeed },
+  {
+    flag: '--accounts',
+    expectedEvents: ['a result accounted for a long action'],
+    run: runAccountsSeed,
+  },
   { flag: '--mistakes', expectedEvents: [], run: runMistakes },
 ]
 

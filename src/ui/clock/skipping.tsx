@@ -2,18 +2,19 @@
 
 import { FastForward } from 'lucide-react'
 import type { WaitType } from '../../lab/explanations/auto'
+import { countdownText } from '../../lab/explanations/caption'
 import { durationText } from '../../lab/explanations/words'
 import { useSession } from '../session/owners/contexts'
 import { useLab } from '../session/sources/hooks'
 import { Offer } from '../session/view/offer'
 
-/** Shows how much time Auto skips, so that healing doesn't look instant. */
+/** Counts a skip down like the narrator, so that healing doesn't look instant. */
 export function SkipBadge() {
   const text = useLab((lab) => {
     const { from, until } = lab?.auto?.wait ?? {}
     if (!lab || from === undefined) return undefined
     return until
-      ? `skipping ${roundedText(until - from)}`
+      ? `skipping ${countdownText(Math.max(0, until - lab.time))}`
       : `skipped ${roundedText(lab.time - from)}`
   }, [])
   if (!text) return <SlowBadge />

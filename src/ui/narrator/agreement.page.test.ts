@@ -17,7 +17,9 @@ async function openApp(masters: number): Promise<TestPage> {
 /** The narrator's messages, including those in its list. */
 function narration(page: TestPage): string {
   const messages = [...offersStore(page.owner).getState().values()]
-  return messages.map(({ text, detail = '' }) => `${text} ${detail}`.trim()).join('\n')
+  return messages
+    .map(({ text, detail, problem }) => [text, detail, problem?.text, problem?.detail].join(' '))
+    .join('\n')
 }
 
 /** Returns the narrator's messages and the pods' labels after each of the next seconds. */
@@ -136,5 +138,5 @@ it('still calls an update stuck after the worker of its new pod dies', async () 
   await power(page, 'powerOff', pod!.spec.nodeName!)
   await page.advance('80s')
   expect(page.text('deployment')).toContain('update stuck')
-  expect(page.text('result')).toMatch(/stuck in its update.*visits failed/)
+  expect(page.text('result')).toMatch(/visits failed.*stuck in its update/)
 })

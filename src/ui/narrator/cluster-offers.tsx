@@ -2,7 +2,14 @@
 
 import { Suspense, useEffect, useRef, useState } from 'react'
 import { textAt } from '../../lab/explanations/caption'
-import { type ActionReport, endOfLine, fitLine, wordingOf } from '../../lab/explanations/result'
+import {
+  type ActionReport,
+  fitLine,
+  type Problem,
+  placesText,
+  sentencesOf,
+  wordingOf,
+} from '../../lab/explanations/result'
 import type { LabState } from '../../lab/state'
 import { lazyComponent } from '../base/loading/lazy-component'
 import { SECOND } from '../base/time'
@@ -68,7 +75,7 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
   const caption = useCaption(report)
   const isFine = report?.tone === 'good' || report?.tone === 'plain'
   const isRead = useIsRead(`${report?.step} ${isFine}`)
-  const source = report?.source
+  const source = report?.problem?.source
   const isHeld = useLab(isHeldByPause, [])
   const offer = (message: Message, key = message.id) => <Offer key={key} {...message} isSilent />
   const list = (texts: readonly string[]) =>
@@ -76,16 +83,11 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
       .map((text, at) => offer({ id: 'further', rank: 'guide', tone: 'plain', text }, `${at}`))
       .reverse()
   if (report && !leads(status, report)) {
-    const { isOpen, tone } = report
+    const { isOpen, tone, text, problem } = report
     const stale = status.tone === 'silent' && 'The cards show the last known state.'
-    const { text, detail, more } = fitLine([
-      report.text,
-      isHeld && 'The clock is paused.',
-      // During a recovery, the line is ahead of the cards.
-      ...(tone === 'bad' ? [report.detail, stale] : [stale, report.detail]),
-      endOfLine,
-      ...report.more,
-    ])
+    const detail = [isHeld && 'The clock is paused.', report.detail, stale]
+      .filter(Boolean)
+      .join(' ')
     const action = source &&
       session.page.features.editor && {
         label: 'Show the line',
@@ -95,10 +97,19 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
     const { subjects } = activityOf(session).captions().findLast(isInput) ?? {}
     return [
       offer(
-        { id, rank: isRead && isFine ? 'result' : 'fault', tone, text, detail, action, subjects },
+        {
+          id,
+          rank: isRead && isFine ? 'result' : 'fault',
+          tone,
+          text,
+          detail,
+          problem,
+          action,
+          subjects,
+        },
         'report',
       ),
-      ...list([...more, ...(status.settings ?? [])]),
+      ...list([...(problem?.more ?? []), ...(status.settings ?? [])]),
       caption && offer(caption),
     ]
   }
@@ -117,7 +128,7 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
 }
 
 /** An object that no file has, such as one from the terminal or a chart, opens in Details. */
-async function showLine(session: Session, { object, field }: NonNullable<ActionReport['source']>) {
+async function showLine(session: Session, { object, field }: NonNullable<Problem['source']>) {
   const id = nodeId({ ...object, type: object.kind })
   const found = await session.page.features.editor?.findOrigin({ id, path: field })
   if (found) return found.show()
@@ -172,7 +183,7 @@ function useIsRead(id: string | undefined): boolean {
   return readId === id
 }
 
-/** Screen readers get each result and each stage of a fault once, however their numbers change. */
+/** Screen readers get each sentence of the two places once, however its numbers change. */
 function useAnnouncement(report: ActionReport | undefined): void {
   const { page } = useSession()
   const announced = useRef({ step: 0, wordings: new Set<string>() })
@@ -180,10 +191,12 @@ function useAnnouncement(report: ActionReport | undefined): void {
     if (!report || report.tone === 'busy' || !viewStore(page).getState().announces) return
     if (announced.current.step !== report.step)
       announced.current = { step: report.step, wordings: new Set() }
-    const wording = wordingOf(report.tone === 'good' ? { ...report, detail: '' } : report)
-    if (announced.current.wordings.has(wording)) return
-    announced.current.wordings.add(wording)
-    announce(page, `${report.text} ${report.detail}`.trim())
+    const { wordings } = announced.current
+    const news = sentencesOf(placesText(report)).filter((text) => {
+      const wording = wordingOf({ text, detail: '' })
+      return !wordings.has(wording) && wordings.add(wording)
+    })
+    if (news[0]) announce(page, news.join(' '))
   }, [page, report])
 }
 

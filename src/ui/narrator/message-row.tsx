@@ -20,8 +20,9 @@ interface Props {
   readonly message: Message
 }
 
-export function MessageSign({ message }: Props) {
-  const { Icon, color } = SIGNS[message.tone]
+/** Beside a problem, which has its own sign, what happened is no second warning. */
+export function MessageSign({ message: { tone, problem } }: Props) {
+  const { Icon, color } = SIGNS[problem && (tone === 'bad' || tone === 'warn') ? 'plain' : tone]
   return (
     <span className={`message-sign ${color}`}>
       <Icon size={13} strokeWidth={2.5} aria-hidden />
@@ -29,7 +30,9 @@ export function MessageSign({ message }: Props) {
   )
 }
 
-export function MessageText({ message: { id, tone, text, detail } }: Props) {
+export function MessageText({ message }: Props) {
+  const { id, rank, tone, text, detail, problem } = message
+  const second = problem && { ...problem, id: `${id}-problem`, rank }
   return (
     <span data-testid={id} data-tone={tone}>
       <b className="font-semibold">
@@ -39,6 +42,13 @@ export function MessageText({ message: { id, tone, text, detail } }: Props) {
         <span className="text-muted">
           {' '}
           <Unbroken text={withShortPodNames(detail)} />
+        </span>
+      )}
+      {second && (
+        <span className="message-problem">
+          {' '}
+          <MessageSign message={second} />
+          <MessageText message={second} />
         </span>
       )}
     </span>

@@ -4,6 +4,7 @@ import { web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
 import { textOf } from '../../testing/page/queries'
 import { tabsStore } from '../editor/tabs/tabs'
+import { workshopStore } from '../session/teaching/open-workshop'
 import { setExercise } from '../session/teaching/spoilers'
 import { announcementsStore } from '../session/view/announce'
 import { notify } from '../session/view/ui-state'
@@ -21,7 +22,9 @@ afterEach(() => {
 async function messages(page: TestPage): Promise<readonly (string | undefined)[]> {
   const hasList = page.has('more-messages')
   if (hasList) await page.click('more-messages')
-  const texts = page.get('narrator').querySelectorAll<HTMLElement>('span[data-tone]')
+  const texts = page
+    .get('narrator')
+    .querySelectorAll<HTMLElement>(':not(.message-problem) > span[data-tone]')
   if (hasList) await page.press('{Escape}')
   expect(page.has('message-list')).toBe(false)
   return [...texts].map(({ dataset }) => dataset.testid)
@@ -128,6 +131,18 @@ it("neither shows nor announces a result while a lesson's question is open", asy
   expect(page.text('result')).toMatch(/^Running after/)
 })
 
+it("gives a workshop's setup no result", async () => {
+  const page = await renderPage({ spec })
+  await page.apply(web(1, 'nginx:1.27'))
+  await page.until(() => page.get('result'))
+  const progress = { preparedAt: { setup: page.session.lab.get()!.time } } as never
+  workshopStore(page.owner.run).setState({ progress })
+  await page.wait()
+  expect(page.has('result')).toBe(false)
+  await page.apply(web(2, 'nginx:1.27'))
+  await page.until(() => expect(page.text('result')).toMatch(/^Scaled/))
+})
+
 it('keeps Undo until the next action, even one that is typed', async () => {
   const page = await renderPage({ spec })
   await page.click(page.role('button', 'Power off worker-2'))
@@ -155,7 +170,8 @@ it('names a broken Service beside good news, and keeps its cause from an exercis
   await page.advance('30s')
   await page.apply(web(1, 'nginx:1.27'))
   await page.advance('30s')
-  expect(page.text('result')).toMatch(/^Running after .* Service lost is still stuck/)
+  expect(page.text('result')).toMatch(/^Running after .* web has 1 pod ready/)
+  expect(page.text('result-problem')).toMatch(/^Service lost has no pods/)
   expect(page.get('result').dataset.tone).toBe('warn')
 
   setExercise(page.owner, 0)

@@ -1,6 +1,5 @@
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
-import { sentencesOf } from '../../lab/explanations/result'
 import { Button } from '../base/controls/button'
 import { useWindowWidth } from '../base/window-width'
 import { showOnStage } from '../commands/go-to'
@@ -10,6 +9,7 @@ import { usePage } from '../session/owners/contexts'
 import { spoilersStore } from '../session/teaching/spoilers'
 import { byUrgency, type Message, offersStore } from '../session/view/offer'
 import { presenterStore } from '../session/view/presenter-mode'
+import { fittingsOf } from './fittings'
 import { messageListStore } from './message-list-state'
 import { MessageButtons, MessageRow, MessageSign, MessageText } from './message-row'
 
@@ -22,15 +22,15 @@ export function Narrator() {
   const lender = hasButtons ? undefined : lenders.find(({ action }) => action)
   const others = rest.filter((message) => hasButtons || !message.lendsAction || message.rows)
   const count = others.length + (first?.rows?.count ?? 0)
-  const { text, shown, isCut } = useFitted(first)
+  const { text, shown, layout, isCut } = useFitted(first)
   const hasList = count > 0 || isCut
   const isOpen = messageListStore.use((state) => state.isOpen) && hasList
   useEffect(() => void (hasList || messageListStore(page).setState({ isOpen: false })), [hasList])
   const Chevron = isOpen ? ChevronDown : ChevronUp
   return (
     <section className="narrator" aria-label="Narrator" data-testid="narrator">
-      {first && <MessageSign message={first} />}
-      <div ref={text} tabIndex={-1} className="narrator-text outline-none">
+      {shown && <MessageSign message={shown} />}
+      <div ref={text} tabIndex={-1} data-layout={layout} className="narrator-text outline-none">
         <NoticeText isHidden={first?.id !== 'notice'} isPlain />
         {shown && shown.id !== 'notice' && <Sentence message={shown} />}
       </div>
@@ -67,23 +67,23 @@ export function Narrator() {
   )
 }
 
-/** Leaves out a message's last sentences until it fits the line. `isCut` unless all of it is shown. */
+/** Tries a message's fittings until one has room. `isCut` unless all of it is shown. */
 function useFitted(message: Message | undefined) {
   const text = useRef<HTMLDivElement>(null)
   const isPresenting = presenterStore.use((state) => state.on)
   const { size } = offersStore.use()
   // Measuring forces a layout, so a countdown's new digits don't repeat it.
-  const length = (message?.text.length ?? 0) + (message?.detail?.length ?? 0)
+  const length = [message, message?.problem].map((one) => `${one?.text}${one?.detail}`.length)
   const room = [length, useWindowWidth(), isPresenting, size, message?.action?.label].join()
   const [cut, setCut] = useState({ room, count: 0 })
   const count = cut.room === room ? cut.count : 0
-  const sentences = sentencesOf(message?.detail ?? '')
+  const fittings = message ? fittingsOf(message) : []
   useLayoutEffect(() => {
     const overflows = text.current!.scrollHeight > text.current!.clientHeight + 2
-    if (overflows && count <= sentences.length) setCut({ room, count: count + 1 })
-  }, [room, count, sentences.length])
-  const detail = sentences.slice(0, Math.max(0, sentences.length - count)).join(' ')
-  return { text, shown: message && { ...message, detail }, isCut: count > 0 }
+    if (overflows && count < fittings.length - 1) setCut({ room, count: count + 1 })
+  }, [room, count, fittings.length])
+  const { shown, layout } = fittings[count] ?? fittings.at(-1) ?? {}
+  return { text, shown, layout, isCut: shown !== message }
 }
 
 /** In presenter mode, a click highlights the message's subjects on the stage, until the next click. */

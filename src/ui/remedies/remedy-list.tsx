@@ -39,7 +39,9 @@ export default function RemedyList() {
   const fixesApply = obstacles.some(({ remedy }) => remedy?.appliesAgain)
   // A remedy for an app that starts or works follows its result.
   const isSettled = isMinor || (!canFix && fixed.length > 0)
-  const isUrgent = stop || (!isSettled && (fixesApply || !report || report.tone === 'bad'))
+  const isUrgent =
+    stop ||
+    (!isSettled && (fixesApply || !report || [report.tone, report.problem?.tone].includes('bad')))
   const content = (
     <ul className="divide-y divide-line">
       {obstacles.map((obstacle) => (

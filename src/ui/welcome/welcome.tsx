@@ -121,7 +121,10 @@ function GuideOffer({ step, onStartLesson }: { readonly step: GuideStep; onStart
   const { text, machine } = step.bubble ?? {}
   usePointAt(machine ? powerButtonId(machine) : moreButtonId(DEMO_KEY), text)
   const isEnd = step.id === 'end'
-  const isResultBad = useLab((lab) => lab?.report?.tone === 'bad', [])
+  const isResultBad = useLab(
+    (lab) => [lab?.report?.tone, lab?.report?.problem?.tone].includes('bad'),
+    [],
+  )
   // A result stays until the next action, so the guide must outrank it to be read.
   const hasTurn = useIsSlow(step.id !== 'worker', NEWS_FIRST_MS)
   return (

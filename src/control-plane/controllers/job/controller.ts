@@ -24,7 +24,7 @@ import {
   resolveOwner,
 } from '../owners'
 import { accountForPods, afterFinalizerRemoval } from './accounting'
-import { type BackoffRecord, noFailures, withFinishedPods } from './backoff'
+import { type BackoffRecord, backoffLeft, noFailures, withFinishedPods } from './backoff'
 import { describeOutcome, JobDecisions } from './decisions'
 import { type PodPlan, planPods } from './next-pods'
 import {
@@ -76,6 +76,8 @@ class JobController {
   constructor(context: ControllerContext) {
     const { env } = context
     this.#context = context
+    context.inspectors.jobBackoff = (key) =>
+      backoffLeft(this.#backoffRecords.get(key) ?? noFailures, context.wall())
     this.#client = context.client('job-controller')
     this.#recorder = context.recorder(this.#client, 'job-controller')
     this.#queue = new WorkQueue(env, retries)

@@ -20,6 +20,8 @@ import { reportOf, type SeedReport } from '../run-seed'
 import { app, cloudFaults, edits, faults, type Input, machineFaults, repairs } from './actions'
 
 const burstCount = 3
+/** Long enough for an eviction from a lost node. */
+const followedMax = minutes(7)
 
 const clusters: readonly Partial<ClusterSpec>[] = [
   { masters: 5 },
@@ -41,6 +43,15 @@ export function runDiagnosisSeed(seed: number): SeedReport {
     run.burst(burst)
     run.observe(burst === seed % burstCount ? stuckHorizon : shortHorizon)
   }
+  return run.report()
+}
+
+/** A short run for the results' accounts: a fault and an edit, and then all repairs. */
+export function runAccountsSeed(seed: number): SeedReport {
+  const run = new DiagnosisRun({ seed, masters: seed % 4 === 0 ? 3 : 1 })
+  run.harmOneMachine()
+  run.followResult([pick(randomStream(seed, 'swarm/accounts'), edits)].slice(seed % 2))
+  run.followResult(repairs)
   return run.report()
 }
 
@@ -123,6 +134,21 @@ export class DiagnosisRun {
       if (!(error instanceof Violation)) throw error
       const inputs = this.#inputs.map(({ time, text }) => `\n  ${formatSeconds(time)}  ${text}`)
       throw new Error(`${error.message}${inputs.join('')}`, { cause: error })
+    }
+  }
+
+  /** Sends actions, and checks only the report, until that is a result. */
+  followResult(actions: typeof repairs): void {
+    const c = this.#c
+    for (const action of actions)
+      for (const input of [action(c, this.#random)].flat()) this.send(input)
+    const start = c.now
+    for (let isOpen = true; c.now < start + (isOpen ? followedMax : quietMin); ) {
+      c.advance(Math.min(seconds(20), Math.ceil(seconds(2) + (c.now - start) / 4)))
+      const diagnosis = c.cluster.diagnose()
+      const result = c.cluster.results.report(diagnosis)
+      this.#results.sample(result, diagnosis)
+      isOpen = result?.isOpen === true
     }
   }
 

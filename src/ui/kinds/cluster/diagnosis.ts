@@ -4,9 +4,11 @@ import type { KubeObject } from '../../../api/object'
 import { isAlarm } from '../../../lab/diagnosis/alarms'
 import { type Diagnosis, type Entry, entryOf, objectId } from '../../../lab/diagnosis/diagnosis'
 import { shortText } from '../../../lab/diagnosis/text'
+import type { ActionReport, Problem } from '../../../lab/explanations/result'
 import { capitalize } from '../../base/words'
 import { perSession } from '../../session/owners/stores'
 import { derive, deriveAsIs } from '../../session/sources/derive'
+import { workshopStore } from '../../session/teaching/open-workshop'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
 import type { Status } from '../kind'
 import { withShortNames } from '../machine/names'
@@ -18,15 +20,20 @@ export const diagnosisOf = perSession(({ page, lab }) =>
   ),
 )
 
-/** The latest action's progress or result. Undefined while it is hidden, and for a lesson's setup. */
+/** The latest action's report. Undefined while it is hidden, and for a lesson's or a workshop's setup. */
 export const reportOf = perSession(({ page, lab }) =>
-  derive([lab, spoilersStore(page)], () => {
+  derive([lab, spoilersStore(page), workshopStore(page.run)], (): ActionReport | undefined => {
     const [{ report, machines = [] } = {}, spoilers] = [lab.get(), spoilersOf(page)]
-    const isShown = report && !hidesExplanations(spoilers) && report.actedAt > spoilers.startEndedAt
-    if (!isShown) return undefined
-    const text = withShortNames(report.text, machines)
-    if (spoilers.isBrief) return { ...report, text, detail: '', more: [], source: undefined }
-    return { ...report, text, detail: withShortNames(report.detail, machines) }
+    const { setup = 0 } = workshopStore(page.run).getState().progress?.preparedAt ?? {}
+    if (!report || hidesExplanations(spoilers)) return undefined
+    if (report.actedAt <= Math.max(spoilers.startEndedAt, setup)) return undefined
+    const shorten = <T extends ActionReport | Problem>(place: T): T => ({
+      ...place,
+      text: withShortNames(place.text, machines),
+      detail: spoilers.isBrief ? '' : withShortNames(place.detail, machines),
+    })
+    const problem = spoilers.isBrief ? undefined : report.problem
+    return { ...shorten(report), problem: problem && shorten(problem) }
   }),
 )
 

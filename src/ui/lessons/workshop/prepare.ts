@@ -62,6 +62,7 @@ export function preparePage(session: Session, page: number, parsed: ParsedPage |
     const isNew = await once(run, 'files', async () => {
       if (workshop.pages.some(({ verify }) => verify)) setExercise(run.page, 0)
       preparationStore(run).setState({ error: await install(lab, workshop) })
+      await endSetup(run)
     })
     if (progress?.earlierChecksums) {
       await run.page.editor.freeTabNames()
@@ -86,6 +87,10 @@ export function preparePage(session: Session, page: number, parsed: ParsedPage |
 }
 
 const timeOf = async (lab: LabChannel) => (await lab.state()).time
+
+/** The narrator gives no result for what has been done up to now. */
+const endSetup = async (run: Run) =>
+  markPrepared(run, 'setup', await timeOf(run.present.engine.lab))
 
 /** Runs a part unless the run has it already. A part that the user has gone back before runs again. */
 async function once(run: Run, part: string, prepare: () => Promise<unknown>): Promise<boolean> {
@@ -112,12 +117,13 @@ async function runScripts(run: Run, workshop: Workshop, current: number): Promis
     if (!background && !foreground) continue
     const isSkipped = index <= current
     const started: StartedLine[] = []
-    await once(run, `scripts ${index}`, async () => {
+    const isNew = await once(run, `scripts ${index}`, async () => {
       for (const [number, path] of [background, isSkipped && foreground].entries())
         if (path)
           started.push(await startScript(lab, scriptLine(workshop, path), `${index}-${number}`))
       if (foreground && !isSkipped) await typeUnasked(session, foregroundLine(workshop, foreground))
     })
     for (const script of started) await script.wait(skippedTime)
+    if (isNew) await endSetup(run)
   }
 }

@@ -32,6 +32,8 @@ export interface Message {
   readonly text: string
   /** Follows the text, in lighter type. */
   readonly detail?: string | undefined
+  /** The narrator's second place: what is wrong now. `action` is then its action. */
+  readonly problem?: Pick<Message, 'tone' | 'text' | 'detail'> | undefined
   readonly action?: MessageAction | undefined
   /** Set if the action is shown beside a more urgent message that has none. */
   readonly lendsAction?: boolean
