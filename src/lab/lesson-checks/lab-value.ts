@@ -13,6 +13,7 @@ export type ReplayableState = Omit<
   | 'auto'
   | 'browser'
   | 'webPage'
+  | 'portForwards'
   | 'clusterRequest'
   | 'speed'
   | 'reachedSpeed'

@@ -161,6 +161,8 @@ export class HealthCheck {
         return this.#service(this.get<Service>(id) as Service)
       case 'route':
         return this.#request(['outside'], `http://${this.get<Ingress>(id)?.spec?.rules?.[0]?.host}`)
+      case 'port-forward':
+        return failsIf(typeof this.#c.state.browser?.loads.at(-1)?.status === 'string', 'no page')
       case 'claim':
         return failsIf(this.get<PersistentVolumeClaim>(id)?.status?.phase !== 'Bound', 'not bound')
       case 'autoscaler': {
