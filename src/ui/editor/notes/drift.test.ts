@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '../../../api/object'
 import { LAST_APPLIED } from '../../kinds/objects/last-applied'
-import { driftOf } from './drift'
+import { driftOf, liveValueText } from './drift'
 
 const web = (replicas: number, image: string, cpu: string) => ({
   apiVersion: 'apps/v1',
@@ -36,4 +36,18 @@ it('ignores fields edited in the manifest, and objects that were never applied',
   const cluster = web(3, 'nginx:1.27', '1')
   expect(driftOf(web(5, 'nginx:1.27', '1'), live(cluster, cluster))).toEqual([])
   expect(driftOf(web(5, 'nginx:1.27', '1'), live(cluster, undefined))).toEqual([])
+})
+
+it.each([
+  ['image', 'nginx', 'ngnix', 'ngnix'],
+  ['cpu', '1000m', '1', undefined],
+  ['imagePullPolicy', undefined, 'Always', undefined],
+  ['httpGet', { port: 80, host: '' }, { port: 80, scheme: 'HTTP' }, undefined],
+  ['nodeSelector', undefined, { disk: 'ssd' }, 'nodeSelector: {"disk":"ssd"}'],
+  ['selector', { a: 'b' }, { a: 'b', c: 'd' }, 'selector: {"a":"b","c":"d"}'],
+  ['command', ['sleep', '9'], ['slep', '9'], 'command: ["slep","9"]'],
+  ['env', [{ name: 'A' }], undefined, 'no env'],
+  ['app.conf', 'a\nb', 'a\nc', 'another value'],
+])('words what the cluster has in place of %s', (key, written, value, text) => {
+  expect(liveValueText(key, written, value)).toBe(text)
 })

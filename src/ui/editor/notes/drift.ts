@@ -46,6 +46,46 @@ export function driftOf(manifest: object, live: KubeObject): readonly Drift[] {
   return found
 }
 
+/** The fields that the API server fills in, so that a text without them still has their value. */
+const DEFAULTED =
+  /^(imagePullPolicy|targetPort|replicas|strategy|backoffLimit|restartPolicy|\w+ClassName|serviceAccountName|finalizers|policyTypes|volumeMode|volumeName|protocol|\w+Seconds|\w+Threshold)$/
+/** The maps that get no defaults, and in which a further key changes the meaning. */
+const LABEL_MAPS = /^(selector|nodeSelector|matchLabels)$/
+const SHOWN_LENGTH_MAX = 60
+
+/** The API server omits most empty values. */
+const isEmpty = (value: unknown): boolean =>
+  !value || (typeof value === 'object' && Object.values(value).every(isEmpty))
+
+/**
+ * Words what the cluster has in place of a field of the text, such as `nginx:1.277` or `no env`.
+ * Undefined if it has the written value, apart from defaults.
+ */
+export function liveValueText(key: string, written: unknown, live: unknown): string | undefined {
+  if (isScalar(written) && isScalar(live)) {
+    if (isSame(written, live)) return undefined
+    return isShort(live) ? `${live}` : 'another value'
+  }
+  if (isEmpty(live)) return isEmpty(written) ? undefined : `no ${key}`
+  const whole = isShort(JSON.stringify(live))
+    ? `${key}: ${JSON.stringify(live)}`
+    : `other values in ${key}`
+  if (written === undefined || written === null) return DEFAULTED.test(key) ? undefined : whole
+  const isList = Array.isArray(written)
+  const sizeOf = (value: unknown) => Object.keys(Object(value)).length
+  if ((isList || LABEL_MAPS.test(key)) && sizeOf(written) !== sizeOf(live)) return whole
+  const differs = ([name, value]: [string, unknown]) =>
+    liveValueText(
+      name,
+      value,
+      isList ? matchingItem(live, value, Number(name)) : fieldOf(live, name),
+    )
+  return Object.entries(written).some(differs) ? whole : undefined
+}
+
+const isShort = (value: Scalar): boolean =>
+  value !== '' && `${value}`.length <= SHOWN_LENGTH_MAX && !`${value}`.includes('\n')
+
 function isScalar(value: unknown): value is Scalar {
   return ['string', 'number', 'boolean'].includes(typeof value)
 }

@@ -15,7 +15,7 @@ import { fieldOf } from '../../../std/plain-object'
 import { formatCount } from '../../base/words'
 import { entryFor } from '../../kinds/cluster/diagnosis'
 import { type Draft, lineOf } from '../../session/work/editor-link'
-import { driftOf } from './drift'
+import { driftOf, liveValueText } from './drift'
 
 /** The types of notes. A line shows the first that it has. */
 export const NOTE_TYPES = [
@@ -121,22 +121,37 @@ function kubectlLine(
 function causeNote(entry: Entry, { draft, live }: NotedObject): FieldNote {
   const { state, source, message, pod, object } = entry
   const subject = pod ? { kind: 'Pod', ...splitKey(pod) } : object
+  const field = source?.type === 'object' ? source.field : ['kind']
+  const path = pathInText(field, live, draft.manifest)
+  const other =
+    live && draft.manifest && otherValue(live, field, path.reduce(childOf, draft.manifest))
   return {
-    path: source?.type === 'object' ? pathInText(source.field, live, draft.manifest) : ['kind'],
-    type: 'cause',
-    state,
-    text: shortText(entry),
+    path,
+    type: other ? 'drift' : 'cause',
+    state: other ? 'edited' : state,
+    text: other ? `the cluster has ${other}` : shortText(entry),
     detail: detailOf(entry),
     message,
     command: subject && kubectlLine('describe', subject),
   }
 }
 
+const childOf = (parent: unknown, at: string | number): unknown =>
+  Array.isArray(parent) ? parent[at as number] : fieldOf(parent, `${at}`)
+
+/** Words the live value of a cause's field. Undefined if the text has that value, and so is at fault. */
+function otherValue(live: KubeObject, field: FieldPath, written: unknown): string | undefined {
+  const key = field.findLast((one) => typeof one === 'string')
+  // Admission adds to a pod, of whose spec the user changes only images. `stringData` becomes `data`.
+  const isRewritten = live.kind === 'Pod' ? key !== 'image' : live.kind === 'Secret' && !written
+  if (key === undefined || isRewritten) return undefined
+  const text = liveValueText(key, written, field.reduce(childOf, live))
+  return text && live.kind === 'Secret' ? 'another value' : text
+}
+
 /** Finds a live object's named list items in the text, where they can have other positions. */
 function pathInText([key, ...rest]: FieldPath, live: unknown, written: unknown): FieldPath {
   if (key === undefined) return []
-  const childOf = (parent: unknown, at: string | number): unknown =>
-    Array.isArray(parent) ? parent[at as number] : fieldOf(parent, `${at}`)
   const name = fieldOf(childOf(live, key), 'name')
   const isMoved = Array.isArray(written) && name && fieldOf(childOf(written, key), 'name') !== name
   const found = isMoved ? written.findIndex((item) => fieldOf(item, 'name') === name) : key

@@ -30,6 +30,21 @@ it('notes the state, an edit and a cause, but nothing stale and nothing in an ex
   await shows()
 })
 
+it("doesn't blame a line whose value the cluster doesn't have", async () => {
+  const page = await renderPage({ spec })
+  await page.apply(manifest)
+  await page.settle()
+  const line =
+    "kubectl set image deploy/web '*=nginx:1.277'; kubectl set selector svc web app=other"
+  await page.command({ type: 'typeLine', session: 'a', line })
+  await page.advance('30s')
+  await page.shows(() => {
+    expect(page.texts('line-note')).toContain('3 ready · 1 not ready')
+    expect(page.texts('line-note')).toContain('the cluster has nginx:1.277')
+    expect(page.texts('line-note').join()).not.toMatch(/not found|matches no pods/)
+  })
+})
+
 it('offers to delete an object that left the text, and shows a typed object in Details', async () => {
   const page = await renderPage({ spec })
   await page.apply(manifest)
