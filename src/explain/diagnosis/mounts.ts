@@ -11,7 +11,7 @@ import { isWithin, locateData, mountsOf } from '../../lab/calls/data-directory'
 import { mountedFilesOf } from '../../lab/calls/settings'
 import { findServer } from '../../lab/calls/store-products'
 import type { Verdict } from '../../lab/diagnosis/diagnosis'
-import { type PodContainer, podContainers } from './containers'
+import { commandLineOf, type PodContainer, podContainers } from './containers'
 import type { DiagnosisContext } from './context'
 import type { CrashReason } from './crash-reasons'
 import { lastErrorIn } from './log-lines'
@@ -64,18 +64,22 @@ export function deniedVolume(
   { exitCode, output }: { readonly exitCode: number; readonly output: string },
 ): CrashReason | undefined {
   const line = lastErrorIn(output) ?? ''
-  if (exitCode === notExecutableCode || !deniedAccess.test(line)) return undefined
+  const needsOwner = line.includes('could not change permissions')
+  if (exitCode === notExecutableCode || !(needsOwner || deniedAccess.test(line))) return undefined
+  const [, directory = spec.workingDir] = /.*\bcd ([^\s;&]+)/s.exec(commandLineOf(spec)) ?? []
   // A path at the line's start is the program's own.
-  const subject = line.match(/(?<=[\s'"‘])\/[^\s'"’:]+/g)?.at(-1) ?? spec.workingDir ?? ''
+  const subject = line.match(/(?<=[\s'"‘])\/[^\s'"’:]+/g)?.at(-1) ?? directory ?? ''
   const { volume } = mountsOf(pod.spec, spec).find(({ at }) => isWithin(subject, at)) ?? {}
   if (!volume || !isPersistent(volume)) return undefined
   const key = `${pod.metadata.namespace}/${volume.persistentVolumeClaim?.claimName}`
   const claim = objects.get<PersistentVolumeClaim>('PersistentVolumeClaim', key)
   const bound = objects.get<PersistentVolume>('PersistentVolume', claim?.spec.volumeName ?? '')
   const { hostPath, nfs } = bound?.spec ?? volume
+  // Where fsGroup applies, `crashReasonOf` has the better advice.
+  if (needsOwner && !hostPath && !nfs) return undefined
   const { runAsUser, fsGroup } = { ...pod.spec.securityContext, ...spec.securityContext }
   const user = runAsUser === undefined ? 'its user' : `user ${runAsUser}`
-  const chown = "Change the directory's owner or mode"
+  const chown = "Change the directory's owner"
   const usual = fsGroup === undefined ? "Set fsGroup in the pod's securityContext." : `${chown}.`
   return {
     cause: `${user} has no permission for ${subject} on volume ${volume.name}`,

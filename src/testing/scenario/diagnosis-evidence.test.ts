@@ -86,6 +86,13 @@ const cases: readonly [name: string, container: string, RegExp, pod?: string][] 
   ['moved', postgres('/data', { PGDATA: '/data/pg' }), /ok\n/, hostPath('c')],
   ['redirect', asUser(script('echo a > /data/a')), denied, hostPath('d')],
   ['gnu', asUser(script('mkdir /data/a', 'debian')), denied, hostPath('d')],
+  ['relative', asUser(script('cd /data; touch a')), denied, hostPath('d')],
+  [
+    'owner',
+    `${postgres('/var/lib/postgresql/data')}, securityContext: { runAsUser: 999 }`,
+    /stuck .*fsGroup doesn't apply/,
+    hostPath('d'),
+  ],
   ['elsewhere', asUser(script('touch /etc/a')), /stuck .*Its log has/, hostPath('d')],
   ['mongo', mongo, /ok .*newline.*env\[1\]/],
 ]
