@@ -24,6 +24,7 @@ import {
   visitorsOf,
   visitSummary,
 } from '../../kinds/traffic/visitors'
+import { useIsEngineLoaded } from '../../session/engine/engine-loaded'
 import { useRun, useSession } from '../../session/owners/contexts'
 import { deriveAsIs } from '../../session/sources/derive'
 import { useLab, useValue } from '../../session/sources/hooks'
@@ -54,6 +55,8 @@ export function VisitorsCard() {
   const hasLoadFailed = useLab((state) => state?.browser?.loads.slice(-1).some(hasFailed), [])
   const ownText = hasLoadFailed ? 'Load failed' : 'Only you'
   const idleText = useValue(isBrowserOpenOf(session)) ? ownText : 'No requests'
+  // The note needs the app's graph, whose code would compete with the engine's download.
+  const isEngineLoaded = useIsEngineLoaded()
   const isGone = useIsAddressGone(stream)
   if (!visit) return null
   // Whether the front door works shows in the visits themselves, a moment later.
@@ -115,7 +118,7 @@ export function VisitorsCard() {
         <span className="visitors-detail">{summary?.detail}</span>
         {stream && isGone && <MoveButton stream={stream} />}
         <Suspense>
-          {stream && !isGone && (session.spec.calls || down) && (
+          {stream && isEngineLoaded && !isGone && (session.spec.calls || down) && (
             <VisitorsNote
               key={down?.join()}
               stream={stream.name}
