@@ -28,9 +28,9 @@ export function setupFacts(
       const names = process === 'runtime' ? runtimeUnits : [process]
       const units = (machine.find(systemdName) as Systemd | undefined)?.units()
       const unit = units?.find(({ name, isStopped }) => isStopped && names.includes(name))
-      if (unit?.load === 'masked') return { unit: unit.name, block: 'masked' }
+      if (unit?.load === 'masked') return 'masked'
       const isDisabled = unit?.files[0] && !isEnabled(files.for(root), unit.name)
-      return isDisabled ? { unit: unit.name, block: 'disabled' } : undefined
+      return isDisabled ? 'disabled' : undefined
     },
     kubeletServer(id) {
       const address = programOf<Kubelet>(sim.machine(id), 'kubelet')?.server

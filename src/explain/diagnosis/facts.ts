@@ -90,7 +90,7 @@ export interface Machinery {
   /** `runtime` stands for the container runtime. Undefined if the process hasn't run. */
   process(machine: string, name: string): ProcessFacts | undefined
   /** Undefined unless the process has a systemd unit that doesn't start at boot. */
-  blockedUnit(machine: string, process: string): { unit: string; block: UnitBlock } | undefined
+  blockedUnit(machine: string, process: string): UnitBlock | undefined
   /** The `host:port` that a running kubelet calls, and the machine with that host, if any. */
   kubeletServer(machine: string): { address: string; machine: string | undefined } | undefined
   /** The port mappings to a machine whose latest request was refused, in the last minute. */

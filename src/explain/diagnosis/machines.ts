@@ -106,8 +106,6 @@ function processVerdict(
 ): Verdict | undefined {
   const name = names.find((one) => outlookOf(context, machine, one) !== 'running')
   if (name === undefined) return undefined
-  const blocked = context.machinery?.blockedUnit(machine, name)
-  if (blocked) return stuck({ type: 'unitOff', machine, ...blocked }, machineSource(machine))
   const isReturning = outlookOf(context, machine, name) === 'returning'
   const process = context.machinery?.process(machine, name)
   // An API server fails its probes while its etcd member, or etcd's leader, is too slow.
@@ -121,6 +119,7 @@ function processVerdict(
     process: processTitles[name]!,
     isReturning,
     logLine,
+    block: context.machinery?.blockedUnit(machine, name),
   }
   const source = machineSource(machine)
   return isReturning ? { ...waiting(cause, 'boot'), source } : stuck(cause, source)

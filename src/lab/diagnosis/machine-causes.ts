@@ -5,6 +5,11 @@ import { type Logged, logText, type Names, names, type On, quote, type Table } f
 /** Why systemd doesn't start a unit at boot. */
 export type UnitBlock = 'disabled' | 'masked'
 
+const blockTexts: { readonly [block in UnitBlock]: string } = {
+  disabled: " Its service is disabled, so it doesn't start at boot.",
+  masked: ' Its service is masked, so nothing can start it.',
+}
+
 export const machineCauses = {
   off: ({ machine, isNodeReady }: On & { isNodeReady: boolean }) => [
     'off',
@@ -21,13 +26,11 @@ export const machineCauses = {
     `${machine} can't reach ${names(others, 'machine')}.`,
   ],
   /** `process` is such as `the kubelet`. */
-  processDown: (down: On & Logged & { process: string; isReturning: boolean }) => [
+  processDown: (
+    down: On & Logged & { process: string; isReturning: boolean; block?: UnitBlock | undefined },
+  ) => [
     down.isReturning ? 'restarting' : 'stopped',
-    `${down.process.replace(/^the /, 'The ')} on ${down.machine} ${down.isReturning ? "isn't ready yet" : "isn't running"}.${logText(down.logLine)}`,
-  ],
-  unitOff: ({ machine, unit, block }: On & { unit: string; block: UnitBlock }) => [
-    `${unit} ${block}`,
-    `The ${unit} service on ${machine} isn't running. It is ${block}, so ${block === 'masked' ? 'nothing can' : "a reboot doesn't"} start it.`,
+    `${down.process.replace(/^the /, 'The ')} on ${down.machine} ${down.isReturning ? "isn't ready yet" : "isn't running"}.${down.block ? blockTexts[down.block] : logText(down.logLine)}`,
   ],
   /** `master` is undefined if the address isn't that of a master's API server. */
   kubeletServer: ({ machine, address, master }: On & { address: string; master?: string }) => [

@@ -15,12 +15,12 @@ const allowed = {
   'api/schema/structural.ts': 'patterns of the built-in Gateway API schemas',
   'cli/login/kubeadm/extra-volumes.ts': 'one of two fixed field names',
   'hosts/engine/download/shorten-index.ts': 'fixed field names and an indentation of spaces',
+  'lab/calls/data-directory.ts': 'fixed names of settings',
   'lessons/recording/effect-goals.ts': 'escaped names of variables, which repeat nothing',
   'transfer/remedies/inputs.ts': 'an imported constant',
   'ui/app/offline/versions.ts': '`caches.match` takes a URL',
   'ui/editor/edits/correction.ts': 'an escaped word, which repeats nothing',
   'ui/manual/main.ts': "MiniSearch's `search` takes words",
-  'what-if/databases.ts': 'fixed names of settings',
   'what-if/trials/data/scripts.ts': 'fixed names of variables',
 }
 

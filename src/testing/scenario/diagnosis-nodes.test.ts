@@ -28,7 +28,7 @@ it("names the server in a kubelet's configuration, and a unit that doesn't start
   expect(line('machine/worker-1')).toMatch(/stuck .*master-1, the only server/)
   expect(after('sudo systemctl mask kubelet; sudo systemctl stop kubelet')).toContain('masked')
   expect(after('sudo systemctl disable containerd; sudo reboot')).toMatch(
-    /stuck .*containerd.*disabled/,
+    /stuck .*runtime.*disabled/,
   )
 })
 
