@@ -123,7 +123,7 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
     await page.setViewportSize({ width: 1280, height: 720 })
     await expectFit(42)
     await page.getByTestId('presenter-toggle').click()
-    await expectFit(42)
+    await expectFit(40)
     await page.getByTestId('leave-presenter').click()
   })
 

@@ -6,6 +6,7 @@ import { appAlarms, isAlarm, machineOf, originOf } from '../../lab/diagnosis/ala
 import { type Diagnosis, type Entry, entryOf, objectId } from '../../lab/diagnosis/diagnosis'
 import type { Effect } from '../../lab/explanations/effect'
 import type { HelmRevision } from '../../lab/inspections/helm-release'
+import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { Action } from '../../sim/actions'
 import type { CauseStep } from '../../sim/causes'
 import { type Micros, seconds } from '../../sim/time'
@@ -13,7 +14,7 @@ import type { Visit } from '../captions/cluster-facts'
 import type { ObjectStore } from '../diagnosis/object-store'
 import { EffectList } from '../effects/effect-list'
 import { typeOf } from '../references/object-type'
-import { type Change, entryId, mergeChanges, type Verb } from './changes'
+import { type Change, entryId, isAddOn, mergeChanges, type Verb } from './changes'
 import { Incident, isHarm } from './incident'
 import type { Outcome } from './outcome'
 import { VisitTally } from './visit-tally'
@@ -114,10 +115,11 @@ export class ActionGroup {
 
   /** Whether an input overlaps with the group. */
   accepts({ actor, action, object }: CauseStep): boolean {
-    // An add-on's installer waits for its pods before it registers a webhook or an API.
-    if (this.outcome?.type === 'installed' && this.has(action) && object?.namespace === '')
-      return true
-    if (!this.isOpen || this.#hasHealedPods) return false
+    // An add-on's installer waits for its pods before it writes the rest, such as a webhook.
+    const isSystem = object?.namespace === '' || isSystemNamespace(object?.namespace)
+    if (!this.isOpen)
+      return isSystem && this.has(action) && this.changesBy('created', 'deleted').some(isAddOn)
+    if (this.#hasHealedPods) return false
     if (actor === 'user' && this.has(action)) return true
     // The waits of an autoscaler and a CronJob come after their app runs, and can take minutes.
     const waiting = this.problems.filter(({ wait }) => wait)

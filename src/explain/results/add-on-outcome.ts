@@ -3,12 +3,11 @@ import { isReady } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 import { formatCount, pluralize } from '../../lab/explanations/words'
-import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { namesOrCount } from '../captions/narrator'
-import { isWorkloadKind } from '../captions/workload-progress'
 import type { Facts } from '../diagnosis/facts'
 import type { ActionGroup } from './action-group'
 import { repairOutcome } from './change-outcomes'
+import { isAddOn } from './changes'
 import type { Outcome } from './outcome'
 
 /** Undefined unless the action has created such a workload. */
@@ -19,10 +18,8 @@ export function addOnOutcome(
 ): Outcome | undefined {
   const workloads = group
     .changesBy('created')
+    .filter(isAddOn)
     .map(({ object }) => object)
-    .filter(
-      ({ kind = '', metadata }) => isWorkloadKind(kind) && isSystemNamespace(metadata.namespace),
-    )
   if (!workloads[0]) return undefined
   const names = namesOrCount(
     workloads.map(({ metadata }) => metadata.name),

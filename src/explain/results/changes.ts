@@ -5,6 +5,7 @@ import type { Node } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import type { Write } from '../../client/causes'
 import { objectId } from '../../lab/diagnosis/diagnosis'
+import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { CauseStep } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import { isWorkloadKind, type Workload, workloadProgress } from '../captions/workload-progress'
@@ -46,6 +47,10 @@ export const entryId = (object: KubeObject): string =>
 
 export const isRolloutVerb = (verb: Verb | undefined): boolean =>
   verb === 'updated' || verb === 'restarted' || verb === 'rolled-back'
+
+/** Whether a change is to a workload in a system namespace. */
+export const isAddOn = ({ object }: Change): boolean =>
+  isWorkloadKind(typeOf(object)) && isSystemNamespace(object.metadata.namespace)
 
 export const replicasOf = (object: KubeObject | undefined): number | undefined =>
   (object as ReplicaSet | undefined)?.spec?.replicas

@@ -150,7 +150,7 @@ it.each([
     'the last worker',
     webDeployment('web', 1),
     { workers: 1 },
-    'it needs worker-1, which is unavailable.',
+    'worker-1 is unavailable, and master-1 has a taint.',
   ],
   [
     'a stuck volume',
@@ -285,4 +285,11 @@ it('claims no rights, unready pods or replacements that there are not', () => {
   const report = c.cluster.results.report(c.cluster.diagnose())
   expect(report?.effects).toContainEqual(expect.objectContaining({ reason: 'nodeLost', count: 2 }))
   expect(result()).not.toContain('and replaced')
+})
+
+it('gives an add-on one result, although its installer waits in between', () => {
+  const { c, result, type } = start(webDeployment('web', 1), { workers: 1 })
+  type('minikube addons enable metrics-server', 1)
+  c.advance(minutes(1))
+  expect(result()).toBe('metrics-server was installed. It has 1 of 1 pod ready in kube-system.')
 })
