@@ -5,6 +5,7 @@ import { type Diagnosis, entryOf, objectId } from '../../lab/diagnosis/diagnosis
 import type { Effect } from '../../lab/explanations/effect'
 import type { Mention } from '../../lab/explanations/result'
 import { formatCount } from '../../lab/explanations/words'
+import type { StepObject } from '../../sim/causes'
 import { isDisplacement } from '../effects/effect-list'
 import { effectText } from '../effects/effect-text'
 import type { ActionGroup } from './action-group'
@@ -73,18 +74,27 @@ function isImplied(
   // A new pod often waits for a moment, as for its volume.
   if (type === 'placed') {
     const added = effects.of('added').flatMap((one) => one.pods)
-    return /^(other|podEnded)$/.test(reason) && pods.every((one) => added.includes(one))
+    return /^(other|podEnded|labelled)$/.test(reason) && pods.every((one) => added.includes(one))
   }
   const isTry = type === 'added' || (type === 'ended' && /^(succeeded|failed)$/.test(reason))
   // A CronJob's pods belong to Jobs that have no entries.
   if (controller === 'Job' && isTry && counted.some((id) => id.startsWith('cronjob/'))) return true
+  // A custom resource has no entry either, and the headline counts its pods one by one.
+  const isNew = ({ kind, name }: StepObject) =>
+    [...changes.values()].some(
+      ({ verb, object }) =>
+        verb === 'created' && object.kind === kind && object.metadata.name === name,
+    )
+  if (
+    type === 'added' &&
+    counted.some((id) => changes.get(id)?.verb === 'created') &&
+    effect.workloads.every(isNew)
+  )
+    return true
   const ids = idsOf(effect)
   if (!ids.every((id) => counted.includes(id))) return false
   if (reason === 'replacement')
-    return (
-      controller === 'Job' ||
-      ids.every((id) => isRolloutVerb(changes.get(id)?.verb) || changes.get(id)?.verb === 'created')
-    )
+    return controller === 'Job' || ids.every((id) => isRolloutVerb(changes.get(id)?.verb))
   return type === 'added' || (type === 'ended' && /^(count|template|succeeded)$/.test(reason))
 }
 

@@ -40,7 +40,8 @@ it.each(examples)('DG11: $id ends with a result', async (example) => {
   transcript.push(
     result
       .replace(/ after (less than )?\d+ (s|min)[^.]*\./, ' after …')
-      .replace(/\d+ min( \d+ s)?|\d+ (s|times)\b|\d:\d\d/g, '…')
+      .replace(/\d+ min( \d+ s)?|\d+ (s|times)\b/g, '…')
+      .replace(/ Kubernetes waited [^.]*\./, '')
       .replace(/[\d.]{7,}|\d+(%|Ki)|worker-\d/g, '…')
       .trim(),
   )
