@@ -1,3 +1,4 @@
+import type { ReplicaSet } from '../../../api/generated/apps-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
 import { revisionOf } from '../../kinds/workloads/revisions'
@@ -99,14 +100,15 @@ type MarkEntries = readonly (readonly [template: string, mark: RevisionMark])[]
 
 /** Builds the revision badges of Deployments, where each ReplicaSet is one revision. */
 function marksOfReplicaSets(
-  sets: readonly KubeObject[],
+  sets: readonly ReplicaSet[],
   templates: ReadonlyMap<string, Template>,
 ): MarkEntries {
   const byDeployment = new Map<string, { readonly id: string; readonly revision: number }[]>()
   for (const set of sets) {
     const id = `${set.metadata.uid} `
     const owner = controllerOf(set)
-    if (!owner || !templates.has(id)) continue
+    // A revision whose pods are refused makes the running ones old too.
+    if (!owner || !(templates.has(id) || set.spec?.replicas)) continue
     const revisions = byDeployment.get(owner.uid) ?? []
     revisions.push({ id, revision: revisionOf(set) })
     byDeployment.set(owner.uid, revisions)
