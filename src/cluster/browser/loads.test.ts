@@ -68,6 +68,16 @@ it("doesn't count a mistyped address", () => {
   expect(visits).toEqual([])
 })
 
+it('is not green while loads get an error page', () => {
+  run('kubectl scale deploy web --replicas=3')
+  keepReloading('worker-2:30080/missing')
+  lab.advance(seconds(15))
+  expect(report()).toMatchObject({
+    tone: 'warn',
+    problem: { detail: expect.stringContaining('404') },
+  })
+})
+
 it("counts an outage's failed loads in its result, and keeps them in the browser", () => {
   keepReloading('worker-2:30080')
   lab.perform({ type: 'powerOff', machine: 'worker-1', how: 'abrupt' })

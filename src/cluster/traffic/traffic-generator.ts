@@ -80,7 +80,8 @@ export class TrafficGenerator {
     this.#load = undefined
     if (!load || !result) return
     const response = { ...result, body: '', latencyMicros: sim.now - load.startedAt }
-    const failure = succeeded(response) ? undefined : response
+    // As in the browser's own count, an error page is a failure.
+    const failure = succeeded(response) && response.status < 400 ? undefined : response
     // A load that fails on the user's computer has no leg.
     if (failure) requests.lastTroubleAt = sim.now
     this.#onVisit({ ...load, responses: [response], failure, isLoad: true })

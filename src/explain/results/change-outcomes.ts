@@ -130,7 +130,11 @@ function rolloutOutcome(group: ActionGroup, rollouts: readonly Change[]): Outcom
   const specs = rollouts.map(({ object }) => (object as Deployment).spec)
   const details = all.map((progress, index) => {
     const { name, desired, updated, images } = progress
-    if (specs[index]?.paused) return `${name} keeps its pods, because its rollout is paused.`
+    const from = replicasOf(rollouts[index]?.before) ?? desired
+    const scaling =
+      from === desired ? '' : ` It still scaled from ${from} to ${formatCount(desired, 'pod')}.`
+    if (specs[index]?.paused)
+      return `${name} keeps its pods, because its rollout is paused.${scaling}`
     const runs = (count: number) => `${count === 1 ? 'gets' : 'get'} the new template`
     if (updated < desired) return `${name} still has old pods. ${updatedText(progress, runs)}`
     return all.length > 1 ? '' : `${name} runs ${images} in ${formatCount(desired, 'pod')}.`

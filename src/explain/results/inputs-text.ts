@@ -2,6 +2,7 @@
 import type { Node, Taint } from '../../api/generated/core-v1'
 import { controllerOf, type KubeObject } from '../../api/object'
 import { formatCount, formatList, pluralize } from '../../lab/explanations/words'
+import { groupBy } from '../../std/group-by'
 import { namesOrCount } from '../captions/narrator'
 import { labelsOnlyIn } from '../effects/effect-reader'
 import { taintText } from '../effects/pod-ends'
@@ -56,8 +57,14 @@ export function inputsText({ changes, command, step }: ActionGroup): string {
     return `${titleOf(first)} was scaled to ${formatCount(replicasOf(first.object) ?? 0, 'pod')}.`
   if (all.length === 1 && first.verb === 'updated')
     return `${titleOf(first)} got a new pod template.`
-  const verb = all.every((one) => one.verb === first.verb) ? first.verb : 'changed'
-  return `${verb === 'deleted' ? deletedTitles(all) : titles(all)} ${pluralize(all.length, 'was')} ${verb.replace('-', ' ')}.`
+  const clauses = [...groupBy(all, ({ verb }) => verb)].map(([verb, alike]) => {
+    const subject = verb === 'deleted' ? deletedTitles(alike) : titles(alike)
+    const isHeld =
+      verb === 'deleted' &&
+      alike.every(({ isGone, object }) => !isGone && object.metadata.finalizers?.[0])
+    return `${subject} ${pluralize(alike.length, 'was')} ${isHeld ? 'marked for deletion' : verb.replace('-', ' ')}`
+  })
+  return `${clauses.length === 2 ? clauses.join(', and ') : formatList(clauses)}.`
 }
 
 /** Returns the predicate of a sentence about a changed object. */

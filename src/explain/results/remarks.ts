@@ -7,13 +7,15 @@ import { groupBy } from '../../std/group-by'
 import { jsonEqual } from '../../std/json-equal'
 import type { ActionGroup } from './action-group'
 
-/** The remarks about what requests and probes have met. Their words name their subject. */
+/** The remarks about lost data, and about what requests and probes have met. Their words name their subject. */
 const warnings: readonly (Cause['type'] | undefined)[] = [
   'slowMachine',
   'slowRequests',
   'overloaded',
   'policyDropped',
   'livenessFails',
+  'deadMapping',
+  'dataOffVolume',
 ]
 
 /** Returns what the group's objects lack although they are `ok`, such as an external address. */
@@ -24,14 +26,22 @@ export function remarksOf({ changes }: ActionGroup, { entries }: Diagnosis): rea
         state === 'ok' && cause && changes.has(id) && !warnings.includes(cause.type),
     )
     .map((one) =>
-      longText(one, 0).replace(/\b[Ii]t\b/, () => `${one.object?.kind} ${one.object?.name}`),
+      longText(one, 0).replace(
+        /(?<!uses )\b[Ii]t\b/,
+        () => `${one.object?.kind} ${one.object?.name}`,
+      ),
     )
 }
 
 /** Returns an entry for each source of overload, and of the other warnings since the group began. */
-export function warningsOf({ earlier }: ActionGroup, { entries }: Diagnosis): readonly Entry[] {
+export function warningsOf(
+  { earlier, touched }: ActionGroup,
+  { entries }: Diagnosis,
+): readonly Entry[] {
   const isNews = ({ id, cause }: Entry) =>
-    cause?.type === 'overloaded' || !jsonEqual(cause, entryOf(earlier, id)?.cause)
+    cause?.type === 'overloaded' ||
+    (cause?.type === 'dataOffVolume' && touched.has(id)) ||
+    !jsonEqual(cause, entryOf(earlier, id)?.cause)
   const found = entries.filter((one) => one.state === 'ok' && warnings.includes(one.cause?.type))
   return [...groupBy(found, originOf).values()]
     .map((same) => same.find(({ type }) => type === 'machine') ?? (same[0] as Entry))

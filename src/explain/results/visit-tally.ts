@@ -103,7 +103,9 @@ export class VisitTally {
   /** `namesHop` adds where a recent visit failed, for failures that the diagnosis doesn't explain. */
   recentText(namesHop = true): string {
     if (this.#hangTime) return `The latest load failed after ${durationText(this.#hangTime)}.`
-    const more = namesHop ? this.#example && hopText(this.#example) : this.slownessText()
+    const status = this.last?.isLoad && this.last.failure?.status
+    const answer = status ? `The server answered with the status ${status}.` : undefined
+    const more = namesHop ? (this.#example ? hopText(this.#example) : answer) : this.slownessText()
     return `${capitalize(this.#noun ?? 'visit')}s have failed in the last ${recentSeconds} s. ${more ?? ''}`.trim()
   }
 

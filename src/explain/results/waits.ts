@@ -100,6 +100,7 @@ export function waitOf(entry: Entry, facts: Facts): PhaseWait {
   if (wait?.type === 'backOff') return clusterWait(phase, 'for its next try')
   if (cause?.type === 'probing') return kubeletWait(phase, `for the ${cause.probe} probe to pass`)
   if (cause?.type === 'lateRules') return clusterWait(phase, "for kube-proxy's new rules")
+  if (type === 'service') return clusterWait(phase, 'for a Service to answer')
   return clusterWait(
     phase,
     wait?.type === 'controller' ? 'for its controllers' : 'for pods to start',

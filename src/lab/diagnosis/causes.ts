@@ -379,7 +379,7 @@ const containerCauses = {
   ],
   commandEnds: ({ container, exitCode, logLine }: In & Logged & { exitCode: number }) => [
     `exits with ${exitCode}`,
-    `The command of container ${container} ends with exit code ${exitCode}${exitCode === 0 ? ', so the kubelet keeps restarting it' : ''}.${logText(logLine)}`,
+    `The command of container ${container} ends with exit code ${exitCode}${exitCode === 0 ? ', so the kubelet keeps restarting it (restartPolicy: Always)' : ''}.${logText(logLine)}`,
   ],
   /** The cause is gone, or was a single event. */
   retrying: ({ what }: { what: string }, when: string) => [

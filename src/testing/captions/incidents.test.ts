@@ -293,3 +293,10 @@ it('gives an add-on one result, although its installer waits in between', () => 
   c.advance(minutes(1))
   expect(result()).toBe('metrics-server was installed. It has 1 of 1 pod ready in kube-system.')
 })
+
+it('gives each change of a stuck action its own verb', () => {
+  const { c, result, type } = start(webDeployment('web', 1), { workers: 1 })
+  type('kubectl cordon worker-1; kubectl run late --image=nginx', 1)
+  c.advance(seconds(20))
+  expect(result()).toContain('Node worker-1 was cordoned, and Pod late was created.')
+})
