@@ -196,7 +196,9 @@ export class Datapath implements Process, MachineHttp {
     const localPorts = isLoopbackHost(target.host) ? this.#options.localPorts : undefined
     const mapped = localPorts?.get(target.port)
     if (mapped) {
-      const reply = this.#startRequest(mapped.isInternal ? 'node' : 'internet', mapped, outgoing)
+      // The target is sent in a packet, which freezes it.
+      const to = { host: mapped.host, port: mapped.port }
+      const reply = this.#startRequest(mapped.isInternal ? 'node' : 'internet', to, outgoing)
       reply.onDone((one) => {
         const isRefused = one.type === 'failed' && one.error.includes('refused')
         mapped.refusedAt = isRefused ? this.#env.clock.wall() : undefined
