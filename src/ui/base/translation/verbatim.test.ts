@@ -13,6 +13,7 @@ it.each([
   '[OOMKilled], [CrashLoopBackOff] and [Pending] pods use [80%] of [2Gi].',
   'Set [spec.replicas], [nodeSelector] or [app=web], or pass [--force].',
   'The [kubelet] and [kube-proxy] started [api…2bqfp] with [nginx:1.27].',
+  'Pod [crash] and [Service] [shop] were created.',
   'You ran “[kubectl apply -f web.yaml]”.',
   '[kubectl scale deployment web --replicas=3]',
   '[kubectl] fails, but the site works',

@@ -22,6 +22,10 @@ const TOKEN = new RegExp(`(${COMMAND.source}|${MEASURE.source})|${WORD.source}`,
 const IDENTIFIER = /^[a-z].*\d|\d[a-zA-Z]|[a-z][A-Z]|[A-Z]{3}[a-z]{2}|\w[./:=_…]|^kube-|^-+[a-z]/
 /** An object may be called `app` or `default`. After one of these, its name is usually a word. */
 const DETERMINER = /\b(?:an?|the|this|each|its|your|own|no|by) $/i
+/** A result such as “Pod app was created” can arrive before the page's watch has that object. */
+const KIND_BEFORE =
+  /\b(?:Pod|Namespace|Deployment|Service|Ingress|Job|Secret|[A-Z][a-z]+[A-Z]\w+) $/
+const CHANGE_AFTER = /^(?: w(?:as|ere) created|(?:,|,? and) [A-Z][^.]* were created)/
 
 const objectNames = new Set<string>()
 const nameSources = new Set<() => Iterable<string>>()
@@ -41,7 +45,9 @@ export function splitAtVerbatim(text: string): string[] {
   const parts: string[] = []
   let end = 0
   for (const { 0: token, 1: phrase, index } of text.matchAll(TOKEN)) {
-    const isName = objectNames.has(token) && !isUsedAsWord(text, index, token)
+    const isCreated =
+      KIND_BEFORE.test(text.slice(0, index)) && CHANGE_AFTER.test(text.slice(index + token.length))
+    const isName = isCreated || (objectNames.has(token) && !isUsedAsWord(text, index, token))
     if (!(phrase || isName || TERMS.includes(token) || IDENTIFIER.test(token))) continue
     parts.push(text.slice(end, index), token)
     end = index + token.length
