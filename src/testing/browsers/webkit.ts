@@ -2,14 +2,18 @@
 import { startBrowserProcess } from './browser-process'
 import { clickActions, type Driver, keyActions, viewport } from './driver'
 
+/**
+ * Without a GPU, the GTK port's compositor thread sometimes crashes. Safari has another compositor.
+ * `WEBKIT_DISABLE_COMPOSITING_MODE` would also remove the backing store, which the browser may still use.
+ */
+const args = ['--automation', '--features=-AcceleratedCompositing,-ForceCompositingMode']
+const capabilities = { alwaysMatch: { 'webkitgtk:browserOptions': { args } } }
+
 /** `executable` is `WebKitWebDriver`. */
 export async function openWebKit(executable: string): Promise<Driver> {
   const display = ['xvfb-run', '--auto-servernum', '--server-args=-screen 0 1440x1000x24']
   const { port, stop } = await startBrowserProcess((_home, driverPort) => [
     ...display,
-    // Without a GPU, the GTK port's compositor thread sometimes crashes. Safari has another compositor.
-    'env',
-    'WEBKIT_DISABLE_COMPOSITING_MODE=1',
     executable,
     `--port=${driverPort}`,
   ])
@@ -21,7 +25,7 @@ export async function openWebKit(executable: string): Promise<Driver> {
     if (!response.ok) throw new Error(`${path}: ${JSON.stringify(value)}`)
     return value
   }
-  url += `/${(await send<{ sessionId: string }>('', { capabilities: {} })).sessionId}`
+  url += `/${(await send<{ sessionId: string }>('', { capabilities })).sessionId}`
   const evaluate = (expression: string) =>
     send<string>('/execute/sync', { script: `return ${expression}`, args: [] })
   const toolbarHeight = Number(await evaluate('String(outerHeight - innerHeight)'))
