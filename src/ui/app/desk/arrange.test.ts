@@ -63,7 +63,7 @@ function brokenRules(input: DeskInput): readonly string[] {
     'the picture keeps its size':
       isExempt || (stage.width >= 640 && picture >= 305 && stage.width * picture >= 240_000),
     'the terminal keeps its columns':
-      !terminal || terminal.width >= (typeScale > 1 ? 422 * typeScale : 651),
+      !terminal || terminal.width >= (typeScale > 1 ? 422 * typeScale : 667),
     'the least height is stable': arrangeDesk({ ...input, height: 2000 }).heightMin === heightMin,
   }
   return Object.entries(rules).flatMap(([rule, holds]) => (holds ? [] : rule))

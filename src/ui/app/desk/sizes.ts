@@ -9,8 +9,8 @@ export const WINDOW_MIN = { width: 1280, height: 640 } as const
 export const STAGE_MIN = { width: 320, height: 115 } as const
 export const COLUMN_WIDTH_MIN = { dragged: 240, normal: 320, presenter: 380, double: 700 } as const
 export const EDITOR_WIDTH_MIN = 380
-/** 80 columns, and 56 of presenter mode's type before its zoom. */
-export const TERMINAL_WIDTH_MIN = { normal: 656, presenter: 424 } as const
+/** 80 columns of up to 8 px with font hinting, and 56 of presenter mode's type before its zoom. */
+export const TERMINAL_WIDTH_MIN = { normal: 668, presenter: 424 } as const
 export const TERMINAL_HEIGHT = { min: 96, usual: 180 } as const
 export const BROWSER_WIDTH_MIN = 310
 
