@@ -11,7 +11,7 @@ import { useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
 
 /** A narrower card has no room for the name of etcd's leader. */
-const WITH_LEADER_WIDTH = 278
+const WITH_LEADER_WIDTH = 306
 
 export function FoldedMasters() {
   const { model, layout } = useStageContext()
@@ -37,7 +37,7 @@ export function FoldedMasters() {
         {(layout.curtain?.width ?? 0) >= WITH_LEADER_WIDTH && (
           <>
             <Crown size={13} role="img" aria-label="etcd leader" className="text-amber" />
-            <span className="text-xs text-muted">etcd: {leader}</span>
+            <span className="text-xs text-muted">{leader} leads etcd</span>
           </>
         )}
         <Chevron size={16} aria-hidden />
