@@ -22,7 +22,7 @@ import { workerCountOf } from './worker-count'
  * busy computer.
  */
 const PERSIST_INTERVAL_MS = 400
-/** How often the page checks that its work is still stored, because browsers erase it without an event. */
+/** How often the page checks that its work is still stored. */
 const CHECK_INTERVAL_MS = 2000
 /** The longest that `flushRun` waits, so that the user can leave an unresponsive cluster. */
 const FLUSH_TIMEOUT_MS = 500

@@ -9,7 +9,7 @@ import { ClassRecord } from './class-record'
 import { type Check, type ResultEntry, supersedes } from './entries'
 import { isPending, isRejected } from './grade'
 
-/** The browser sends no event when it erases a database. */
+/** idb-keyval silently reopens an erased database, so the record has to check. */
 const REFRESH_INTERVAL_MS = 5000
 
 const records = new Map<string, ClassRecord>()
