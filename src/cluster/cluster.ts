@@ -226,7 +226,7 @@ export class Cluster {
 
   /** The commands that the user has run, for lessons' checks. It is created on first use. */
   get commandLog(): CommandLog {
-    this.#commandLog ??= new (this.#machineDeps.extras().CommandLog)()
+    this.#commandLog ??= new (this.#machineDeps.extras().CommandLog)(this.sim.causes.gaps)
     return this.#commandLog
   }
 

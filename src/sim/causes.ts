@@ -2,6 +2,7 @@
 // find the causes of their own steps (K26).
 import { type Action, Actions } from './actions'
 import { FaultCauses } from './fault-causes'
+import { GapRecord } from './gap-record'
 import type { Micros } from './time'
 
 /** A step's position in the record, from 1. A replay of the run assigns the same ids. */
@@ -112,6 +113,7 @@ export class CauseRecord {
   current: Cause = unknownCause
   readonly faults = new FaultCauses()
   readonly actions: Actions
+  readonly gaps: GapRecord
   readonly #now: () => Micros
   readonly #capacity: number
   /** A ring buffer: the step with a given id is at `(id - 1) % capacity`. */
@@ -128,6 +130,7 @@ export class CauseRecord {
 
   constructor(now: () => Micros, capacity = stepsMax) {
     this.actions = new Actions(now)
+    this.gaps = new GapRecord({ now, currentAction: () => this.currentAction?.id })
     this.#now = now
     this.#capacity = capacity
   }

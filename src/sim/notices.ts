@@ -1,4 +1,5 @@
 // Kubarium's own warnings about a process, such as a flag that isn't simulated.
+import type { Gap } from '../std/gap'
 import type { MachineHost, ProcessEnv } from './process'
 
 const serviceName = (process: string) => `notices of ${process}`
@@ -6,6 +7,10 @@ const serviceName = (process: string) => `notices of ${process}`
 /** Returns the notices of a running process. Undefined if it has none. */
 export const noticesOf = (host: Pick<MachineHost, 'find'>, process: string) =>
   host.find<readonly string[]>(serviceName(process))
+
+/** Records a gap that a component has reached, and returns the notice for its log or its Event. */
+export const recordComponentGap = (env: Pick<ProcessEnv, 'causes' | 'self'>, gap: Gap): string =>
+  env.causes.gaps.add(gap, { machine: env.self.machine })
 
 /**
  * Logs a notice as `line`, records it for the captions, and shows it on the page until the process

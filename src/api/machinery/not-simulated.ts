@@ -1,5 +1,6 @@
 // The notice that a program prints or logs for options that it accepts but doesn't simulate. An
 // option is a flag, an annotation, a directive or a field of a configuration file.
+import { type Gap, type GapKind, ignoredGap } from '../../std/gap'
 
 /** The option table of a program. Each list has names that are separated by white space. */
 export interface OptionSupport {
@@ -45,6 +46,17 @@ export function silentOptions({ simulated, redundant = '' }: OptionSupport): Rea
 export function unsimulatedOptions(given: Iterable<string>, support: OptionSupport): string[] {
   const silent = silentOptions(support)
   return [...new Set(given)].filter((name) => !silent.has(name))
+}
+
+/** Returns the gap for ignored options. `noun` is as for `notSimulatedNotice`. Undefined if there are none. */
+export function ignoredOptions(
+  names: Iterable<string>,
+  noun?: string,
+  kind: GapKind = 'option',
+): Gap | undefined {
+  const unique = [...new Set(names)]
+  const notice = notSimulatedNotice(unique, noun)
+  return notice === undefined ? undefined : ignoredGap(kind, unique.join(', '), notice)
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { Task } from '../../sim/task'
+import { type Gap, type GapRecorder, ProgramError, recordError } from '../../std/gap'
 import { errorText, type FileResult } from '../../userland/files/errno'
 
 /**
@@ -6,11 +7,11 @@ import { errorText, type FileResult } from '../../userland/files/errno'
  * place in the engine where an expected error is thrown. The program prints the message, and exits
  * with `code`.
  */
-export class CliFailure extends Error {
+export class CliFailure extends ProgramError {
   readonly code: number
 
-  constructor(text: string, code = 1) {
-    super(text)
+  constructor(reason: string | Gap, code = 1) {
+    super(reason)
     this.code = code
   }
 }
@@ -28,8 +29,9 @@ export function* attempt<T>(task: Task<T>): Task<T | CliFailure> {
 /** Runs a task, and puts `prefix: ` before its failure, like Go's `fmt.Errorf("…: %v")`. */
 export function* withPrefix<T>(prefix: string, task: Task<T>): Task<T> {
   const result = yield* attempt(task)
-  if (result instanceof CliFailure) throw new CliFailure(`${prefix}: ${result.message}`)
-  return result
+  if (!(result instanceof CliFailure)) return result
+  const notice = `${prefix}: ${result.message}`
+  throw new CliFailure(result.gap ? { ...result.gap, notice } : notice)
 }
 
 /** Returns a file operation's value, or throws like Go's `PathError`: `open x: is a directory`. */
@@ -40,14 +42,16 @@ export function unwrapFile<T>(result: FileResult<T>, operation: string): T {
 
 /**
  * Runs a program and returns its exit code, which is 0 if it returns none. If the program fails,
- * `report` prints the failure.
+ * `report` prints the failure, and its gap is recorded.
  */
 export function* exitCodeOf(
+  recorder: GapRecorder,
   program: Task<unknown>,
   report: (failure: CliFailure) => Task<unknown>,
 ): Task<number> {
   const result = yield* attempt(program)
   if (!(result instanceof CliFailure)) return typeof result === 'number' ? result : 0
+  recordError(recorder, result)
   yield* report(result)
   return result.code
 }

@@ -36,7 +36,7 @@ const helm: Cli<Command> = {
 
 /** Runs `helm` and returns its exit code. `args` doesn't include the program name. */
 export function runHelm(env: Environment, args: readonly string[]): Task<number> {
-  return exitCodeOf(run(env, args), (failure) =>
+  return exitCodeOf(env, run(env, args), (failure) =>
     env.errors.write(bytesOf(`Error: ${messageOf(failure)}\n`)),
   )
 }

@@ -8,6 +8,7 @@ import type { WatchHandle, WatchSink } from '../../client/transport'
 import type { ServerTrust } from '../../client/wire'
 import type { Future, Task } from '../../sim/task'
 import type { Micros } from '../../sim/time'
+import type { GapRecorder } from '../../std/gap'
 import type { UserFiles } from '../../userland/files/file-system'
 import type { HttpResponse, PortService } from '../../userland/net/network'
 import type { Terminal } from '../../userland/shell/process'
@@ -19,7 +20,7 @@ export const userAgent = `kubectl/${initialVersion} (linux/amd64) kubernetes/${i
  * Everything that kubectl needs from the computer it runs on. Normally backed by a process; shell
  * completion provides a minimal implementation without one.
  */
-export interface Environment {
+export interface Environment extends GapRecorder {
   readonly variables: ReadonlyMap<string, string>
   readonly files: UserFiles
   readonly input: Input

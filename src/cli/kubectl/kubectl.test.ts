@@ -96,6 +96,7 @@ function kubectl(line: string, handle = respond, kubeconfig?: string) {
     now: () => 0,
     sleep: () => new Future(),
     random: () => 0,
+    recordGap: ({ notice }) => notice,
     listen: () => false,
     run: () => expect.unreachable(),
     onInterrupt(handler) {

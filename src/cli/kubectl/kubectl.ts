@@ -29,7 +29,7 @@ const kubectl: Cli<Command> = {
 
 /** Runs `kubectl` and returns its exit code. `args` doesn't include the program name. */
 export function runKubectl(env: Environment, args: readonly string[]): Task<number> {
-  return exitCodeOf(run(env, args), function* (failure) {
+  return exitCodeOf(env, run(env, args), function* (failure) {
     if (failure.message === '') return
     yield* env.errors.write(bytesOf(`${formatFailure(failure).replace(/\n$/, '')}\n`))
   })

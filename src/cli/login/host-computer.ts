@@ -1,10 +1,13 @@
 import { programs } from '../../node/runtime/programs'
 import { createUserCgroup } from '../../node/runtime/resources/machine-cpu'
 import { memoryAndDisk } from '../../node/runtime/resources/machine-usage'
+import type { ActionId } from '../../sim/actions'
 import type { LazyModule } from '../../sim/lazy-module'
+import { recordComponentGap } from '../../sim/notices'
 import type { ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
+import { type Gap, refusedGap } from '../../std/gap'
 import type { FileSystem } from '../../userland/files/file-system'
 import { machineFiles } from '../../userland/files/machine-files'
 import { type LinuxKernel, linuxKernel } from '../../userland/linux/kernel'
@@ -23,17 +26,10 @@ const recordedLineMax = 300
 /** Root on a machine has all 41 of Linux's capabilities. */
 const allCapabilities = 2 ** 41 - 1
 
-export interface GapRecording {
-  /** Records that a line has reached something that isn't simulated. */
-  noteGap(message: string): void
-}
-
-export type LineRecording = CommandRecording & GapRecording
-
 /** Receives the commands that the user runs, for the checks of lessons. */
 export interface CommandRecorder {
-  recordProgram(args: readonly string[], line?: GapRecording): CommandRecording
-  recordLine(line: string): LineRecording
+  recordProgram(args: readonly string[]): CommandRecording
+  recordLine(line: string, action: ActionId | undefined): CommandRecording
 }
 
 /** What a computer has only if it is meant for the user's everyday work. */
@@ -66,8 +62,6 @@ export class HostComputer implements Computer {
   readonly adviceForMissing: Computer['adviceForMissing']
   readonly #env: ProcessEnv
   readonly #commands: CommandRecorder
-  /** The line that each interactive shell or `ssh` command is running, by its PID. */
-  readonly #lines = new Map<number, GapRecording>()
   readonly #programs: { readonly [name: string]: Program }
 
   constructor(env: ProcessEnv, options: HostOptions) {
@@ -138,41 +132,27 @@ export class HostComputer implements Computer {
     })
   }
 
-  recordProgram(args: readonly string[], pid: number): CommandRecording {
-    return this.#commands.recordProgram(args, this.#lineOf(pid))
+  recordProgram(args: readonly string[]): CommandRecording {
+    return this.#commands.recordProgram(args)
+  }
+
+  recordGap(gap: Gap): string {
+    return recordComponentGap(this.#env, gap)
   }
 
   noteMissingProgram(name: string): void {
     // A stray option or line of YAML is a mistake on any computer.
     if (!/^[a-z/][\w./+-]*$/.test(name)) return
-    this.noteGap(this.adviceForMissing?.(name) ?? `This simulated computer has no ${name}.`)
-  }
-
-  noteGap(message: string): void {
-    this.#lineOf(this.processes.current?.pid ?? 0)?.noteGap(message)
-  }
-
-  /** Passes on the gaps that a process and its descendants reach, until it exits. */
-  recordGaps(pid: number, recording: GapRecording): void {
-    this.#lines.set(pid, recording)
-    this.processes.find(pid)?.exited.onDone(() => this.#lines.delete(pid))
-  }
-
-  /** Returns the typed line of the nearest shell among a process and its ancestors. */
-  #lineOf(pid: number): GapRecording | undefined {
-    const parent = this.processes.find(pid)?.parent
-    return this.#lines.get(pid) ?? (parent ? this.#lineOf(parent) : undefined)
+    const notice = this.adviceForMissing?.(name) ?? `This simulated computer has no ${name}.`
+    this.recordGap(refusedGap('program', name, notice))
   }
 
   recordLine(line: string): CommandRecording {
-    const recording = this.#commands.recordLine(line)
-    const pid = this.processes.current?.pid ?? 0
-    this.#lines.set(pid, recording)
     const action = this.#env.causes.currentAction
+    const recording = this.#commands.recordLine(line, action?.id)
     return {
       write: (bytes) => recording.write(bytes),
       finish: (code) => {
-        this.#lines.delete(pid)
         action?.end()
         recording.finish(code)
       },

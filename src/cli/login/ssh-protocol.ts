@@ -24,5 +24,4 @@ export type SshInput =
 export type SshOutput =
   | EditorFrame
   | { readonly type: 'bytes'; readonly stream: 'stdout' | 'stderr'; readonly bytes: string }
-  /** `gap` is the first thing that the session reached and that isn't simulated. */
-  | { readonly type: 'exit'; readonly code: number; readonly gap?: string }
+  | { readonly type: 'exit'; readonly code: number }

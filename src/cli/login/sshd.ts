@@ -55,12 +55,8 @@ export class Sshd implements Process {
     const { input, output, errors, terminal: pty } = streams
     const bridge = new EditorBridge(send)
     if (pty) editorBridges.set(pty, bridge)
-    let gap: string | undefined
     const process = computer.processes.start({
-      program(shell) {
-        computer.recordGaps(shell.pid, { noteGap: (message) => (gap ??= message) })
-        return (computer.program('bash') as Program)(shell)
-      },
+      program: computer.program('bash') as Program,
       args: command === undefined ? ['-bash'] : ['bash', '-c', command],
       variables: new Map([
         ['HOME', '/root'],
@@ -95,7 +91,7 @@ export class Sshd implements Process {
     }
     client.onClose = () => streams.hangUp()
     process.exited.onDone((code) => {
-      send({ type: 'exit', code, ...(gap && { gap }) })
+      send({ type: 'exit', code })
       if (client.open) client.close()
     })
   }

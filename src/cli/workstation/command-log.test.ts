@@ -1,6 +1,7 @@
 import { beforeAll, expect, it } from 'vitest'
 import type { Connection } from '../../client/connection'
 import { shellPath } from '../../lab/lab'
+import { CauseRecord } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import { scenario } from '../../testing/scenario/scenario'
 import { CommandLog } from './command-log'
@@ -53,7 +54,7 @@ it("doesn't undo a line's permanent redirection", () => {
 })
 
 it('prefers whole words, and drops the oldest of many commands', () => {
-  const log = new CommandLog()
+  const log = new CommandLog(new CauseRecord(() => 0).gaps)
   log.recordProgram(['curl', 'web']).finish(1)
   log.recordProgram(['curl', 'web2']).finish(2)
   expect([['curl', 'web'], ['curl', 'we'], ['cur']].map((words) => log.find(words)?.code)).toEqual([

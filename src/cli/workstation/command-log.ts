@@ -1,8 +1,9 @@
-import { findGap } from '../../lab/inspections/gaps'
 import { splitWords } from '../../lab/lesson-checks/words'
+import type { ActionId } from '../../sim/actions'
+import type { GapRecord } from '../../sim/gap-record'
 import { type Bytes, textOf } from '../../std/bytes'
 import type { CommandRecording } from '../../userland/shell/process'
-import type { CommandRecorder, GapRecording, LineRecording } from '../login/host-computer'
+import type { CommandRecorder } from '../login/host-computer'
 import { LineLog } from './line-log'
 
 /** The number of different programs, and of typed lines, that are kept. The oldest are dropped. */
@@ -23,9 +24,13 @@ type Commands = Map<string, FinishedCommand>
 
 /** The finished commands of the user's computer and ssh sessions, for a lesson check's `ran()`. */
 export class CommandLog implements CommandRecorder {
-  readonly outcomes = new LineLog()
+  readonly outcomes: LineLog
   #programs: Commands = new Map()
   #lines: Commands = new Map()
+
+  constructor(gaps: GapRecord) {
+    this.outcomes = new LineLog(gaps)
+  }
 
   /** Forgets all commands, including those that are still running. */
   clear(): void {
@@ -33,34 +38,21 @@ export class CommandLog implements CommandRecorder {
     this.#lines = new Map()
   }
 
-  recordProgram([path = '', ...args]: readonly string[], line?: GapRecording): CommandRecording {
-    const words = [path.slice(path.lastIndexOf('/') + 1), ...args]
-    const noteGap = (output: Bytes, code: number) => {
-      const gap = line && findGap(output, code)
-      if (gap) line.noteGap(textOf(gap))
-    }
-    const recording = record(this.#programs, words, ({ code, output }) => {
-      if (code !== 0) noteGap(output, code)
-    })
-    // A log may quote a guess, which says nothing about the command that prints it.
-    if (!args.includes('exec') && !args.includes('run')) return recording
-    // A guessed program may never end.
-    const write = (bytes: Bytes) => {
-      recording.write(bytes)
-      noteGap(bytes, 0)
-    }
-    return { ...recording, write }
+  recordProgram([path = '', ...args]: readonly string[]): CommandRecording {
+    return record(this.#programs, [path.slice(path.lastIndexOf('/') + 1), ...args])
   }
 
-  recordLine(line: string): LineRecording {
+  recordLine(line: string, action: ActionId | undefined): CommandRecording {
     const text = line.slice(0, lineLengthMax)
-    const outcome = this.outcomes.record(text)
-    const command = record(this.#lines, splitWords(text), ({ code }) => outcome.finish(code))
-    const write = (bytes: Bytes) => {
-      command.write(bytes)
-      outcome.write(bytes)
+    const recordings = [this.outcomes.record(text, action), record(this.#lines, splitWords(text))]
+    return {
+      write(bytes) {
+        for (const recording of recordings) recording.write(bytes)
+      },
+      finish(code) {
+        for (const recording of recordings) recording.finish(code)
+      },
     }
-    return { write, finish: command.finish, noteGap: outcome.noteGap }
   }
 
   /**
@@ -82,18 +74,13 @@ export class CommandLog implements CommandRecorder {
   }
 }
 
-function record(
-  commands: Commands,
-  words: readonly string[],
-  onFinish: (command: FinishedCommand) => void,
-): CommandRecording {
+function record(commands: Commands, words: readonly string[]): CommandRecording {
   let output: Bytes = ''
   return {
     write(bytes) {
       if (output.length < outputMax) output += bytes.slice(0, outputMax - output.length)
     },
     finish(code) {
-      onFinish({ words, code, output })
       const key = words.join(' ')
       commands.delete(key)
       commands.set(key, { words, code, output })

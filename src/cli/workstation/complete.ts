@@ -85,6 +85,7 @@ function* captureKubectl(
       errors: outputTo(() => {}),
       now: () => computer.now(),
       random: () => 0,
+      recordGap: ({ notice }) => notice,
       listen: () => false,
       // biome-ignore lint/correctness/useYield: completion never starts a program
       *run() {

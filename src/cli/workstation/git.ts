@@ -28,7 +28,7 @@ const fatal = (text: string) => new CliFailure(`fatal: ${text}`, 128)
 const printError = ({ errors }: Process, line: string) => errors.write(bytesOf(`${line}\n`))
 
 export const git: Program = (process) =>
-  exitCodeOf(clone(process), ({ message }) => printError(process, message))
+  exitCodeOf(process.computer, clone(process), ({ message }) => printError(process, message))
 
 function* clone(process: Process): Task<void> {
   const { computer, files } = process

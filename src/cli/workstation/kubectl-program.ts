@@ -76,6 +76,7 @@ export function environmentOf(process: Process, dial: Dial): Environment {
     now: () => computer.now(),
     sleep: (delay) => computer.sleep(delay),
     random: (bound) => computer.random(bound),
+    recordGap: (gap) => computer.recordGap(gap),
     listen: (port, service) => {
       const { network, processes } = computer
       if (!network.listen(port, process.pid, service)) return false

@@ -76,7 +76,6 @@ export function ssh(env: ProcessEnv): Program {
           return 255
         }
         if (output.type === 'exit') {
-          if (output.gap) process.computer.noteGap?.(output.gap)
           return output.code
         }
         if (output.type === 'edit') openEditor(output.edit)

@@ -1,4 +1,6 @@
 // What a workshop asks the user's computer: how typed lines ended, and which commands it lacks.
+import type { ActionId } from '../../sim/actions'
+import type { GapEntry } from '../../sim/gap-record'
 
 /** A line that a shell ran on the user's computer or on a machine. Shells in pods report none. */
 export interface LineOutcome {
@@ -9,8 +11,9 @@ export interface LineOutcome {
   readonly code?: number
   /** The end of its output. */
   readonly output: string
-  /** The message of the first thing that it reached and that isn't simulated, even if it hid that. */
-  readonly gap?: string
+  /** What it reached before it ended, also in pods and on other machines, and with its output hidden. */
+  readonly gaps: readonly GapEntry[]
+  readonly action?: ActionId | undefined
 }
 
 export interface LinesRequest {

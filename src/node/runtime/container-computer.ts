@@ -2,6 +2,7 @@ import type { LazyModule } from '../../sim/lazy-module'
 import type { Timer } from '../../sim/process'
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
+import type { Gap } from '../../std/gap'
 import { muslLoader } from '../../userland/dns/resolver'
 import type { FileSystem } from '../../userland/files/file-system'
 import { root } from '../../userland/files/user'
@@ -379,6 +380,19 @@ export class ContainerComputer implements Computer {
     return name.startsWith(machineProgramPrefix)
       ? host.machineProgram(name)
       : host.userland().findProgram(image, name)
+  }
+
+  recordGap(gap: Gap): string {
+    // A replayed startup reaches the gaps of the first one again.
+    if (this.#replay) return gap.notice
+    const { machine: env } = this.#options.host
+    const { namespace, name } = this.#options.sandbox.config
+    const place = {
+      machine: env.self.machine,
+      pod: `${namespace}/${name}`,
+      image: this.#config.image,
+    }
+    return env.causes.gaps.add(gap, place)
   }
 
   noteGuess(): void {

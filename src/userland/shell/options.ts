@@ -1,5 +1,6 @@
-import { notSimulatedNotice, optionNames } from '../../api/machinery/not-simulated'
+import { ignoredOptions, optionNames } from '../../api/machinery/not-simulated'
 import type { Task } from '../../sim/task'
+import { type Gap, type ProgramError, recordError } from '../../std/gap'
 import { type OptionNames, Options, parseOptionsInto } from './getopt'
 import type { Process, Style } from './process'
 
@@ -57,14 +58,18 @@ export function unsimulatedSpellings(options: Options, rules: OptionRules): read
   )
 }
 
-/** Prints the notice for ignored options to standard error, unless there are none. */
+/** Prints an error or a notice to standard error, after the program's name, and records its gap. */
+export const reportGap = (process: Process, error: string | Gap | ProgramError): Task<void> =>
+  process.reportError(recordError(process.computer, error))
+
+/** Records ignored options and prints their notice to standard error, unless there are none. */
 export function* reportUnsimulated(
   process: Process,
   names: Iterable<string>,
-  kind?: string,
+  noun?: string,
 ): Task<void> {
-  const notice = notSimulatedNotice(names, kind)
-  if (notice) yield* process.reportError(notice)
+  const gap = ignoredOptions(names, noun)
+  if (gap) yield* reportGap(process, gap)
 }
 
 /**

@@ -3,6 +3,7 @@ import type { LazyModule } from '../../sim/lazy-module'
 import type { Future, Task } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../std/bytes'
+import type { GapRecorder } from '../../std/gap'
 import type { FileSystem, UserFiles } from '../files/file-system'
 import type { LinuxKernel } from '../linux/kernel'
 import type { Download } from '../net/download'
@@ -30,7 +31,7 @@ export type Program = (process: Process) => Task<number>
 export const keepRunning = -1
 
 /** The environment that a group of processes shares: a container or a machine. */
-export interface Computer {
+export interface Computer extends GapRecorder {
   readonly hostname: string
   readonly files: FileSystem
   readonly processes: ProcessTable
@@ -72,11 +73,9 @@ export interface Computer {
   /** Called in the shell's task when the user has entered a command line, before it runs. */
   onCommandLine?(line: string): void
   /** Starts recording a program that is about to run. Undefined where nothing is recorded. */
-  recordProgram?(args: readonly string[], pid: number): CommandRecording
+  recordProgram?(args: readonly string[]): CommandRecording
   /** Records that the current process has called a program that a real computer may have. */
   noteMissingProgram?(name: string): void
-  /** Records that the current process has reached something else that isn't simulated. */
-  noteGap?(message: string): void
   /** Like `recordProgram`, for a whole line that the user has typed. */
   recordLine?(line: string): CommandRecording
   /**

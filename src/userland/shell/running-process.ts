@@ -51,7 +51,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
    * process.
    */
   readonly exited = new Future<number>()
-  /** One for each `exec`. They finish first, so that sshd knows their gaps at the exit. */
+  /** One for each `exec`. */
   #recordings: CommandRecording[] | undefined
   /** The signal that terminated the process. Undefined while it runs, and after a normal exit. */
   terminatedBy: Signal | undefined
@@ -221,7 +221,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
   /** Passes the program's output and exit code to the computer, if it records commands. */
   #record(): void {
     const image = this.#image
-    const recording = this.computer.recordProgram?.(image.args, this.pid)
+    const recording = this.computer.recordProgram?.(image.args)
     if (!recording) return
     const { output, errors } = image
     this.#image = {

@@ -6,7 +6,7 @@ import { type LabChannel, shellPath } from '../../lab/lab'
 import { formatDuration, send } from '../../lessons/play/send'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { bytesOf, textOf } from '../../std/bytes'
-import { plainOutput, readLines } from '../play/lines'
+import { plainOutput, readLines, refusalOf } from '../play/lines'
 
 /** A paused cluster of its own. */
 export interface CheckedCluster {
@@ -16,7 +16,8 @@ export interface CheckedCluster {
 }
 
 /** `code` is undefined if the command still runs. */
-export interface TypedOutcome extends Pick<LineOutcome, 'code' | 'output' | 'gap'> {
+export interface TypedOutcome extends Pick<LineOutcome, 'code' | 'output'> {
+  readonly gap?: string | undefined
   readonly opensEditor?: boolean
   /** What it has asked and still waits for, such as a password. */
   readonly question?: string | undefined
@@ -79,8 +80,9 @@ export class Terminal {
     const outcome = await readOutcome()
     if (this.#opensEditor) return { output, opensEditor: true }
     const question = questionLine.exec(plainOutput(output).split('\n').at(-1)!)?.[0].trim()
-    if (!isDone) return { output, gap: outcome?.gap, question }
-    if (outcome) return { ...outcome, code: this.#exitCode ?? outcome.code ?? 0 }
+    if (!isDone) return { output, gap: outcome && refusalOf(outcome), question }
+    if (outcome)
+      return { ...outcome, gap: refusalOf(outcome), code: this.#exitCode ?? outcome.code ?? 0 }
     const code = this.#exitCode ?? (wasRemote && this.#isRaw ? await this.#askForCode() : 0)
     return { code, output: output.replace(/^.*\r?\n|.*$/g, ''), gap: findGap(output, code) }
   }

@@ -35,11 +35,14 @@ export async function startLine(
       // On a machine that is off, no shell runs the line.
       const { stderr = '', exitCode } = (result?.ok && result.typed) || {}
       const outcome = lines.find((other) => line.startsWith(other.line))
-      return { id: lastId, line, output: stderr, code: exitCode, ...outcome }
+      return { id: lastId, line, output: stderr, code: exitCode, gaps: [], ...outcome }
     },
     stop: () => lab.command([{ type: 'closeShell', session }]),
   }
 }
+
+export const refusalOf = ({ gaps }: LineOutcome): string | undefined =>
+  gaps.find(({ handling }) => handling === 'refused')?.notice
 
 let sessionCount = 0
 

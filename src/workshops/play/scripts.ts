@@ -3,7 +3,7 @@ import type { LabChannel } from '../../lab/lab'
 import { readTextOrNone } from '../format/files'
 import type { Workshop } from '../format/workshop'
 import { shellWord } from './install'
-import { excerptOf, lineMinutesMax, runLine, type StartedLine, startLine } from './lines'
+import { excerptOf, lineMinutesMax, refusalOf, runLine, type StartedLine, startLine } from './lines'
 
 export interface CheckResult {
   readonly verdict: 'passed' | 'failed' | 'not-simulated'
@@ -37,7 +37,9 @@ export async function verify(
   workshop: Workshop,
   path: string,
 ): Promise<CheckResult> {
-  const { code, gap, output } = await runLine(lab, scriptLine(workshop, path))
+  const outcome = await runLine(lab, scriptLine(workshop, path))
+  const { code, output } = outcome
+  const gap = refusalOf(outcome)
   const missing =
     gap ?? (code === 0 ? undefined : await findRequiredGap(lab, readTextOrNone(workshop, path)))
   if (missing) return { verdict: 'not-simulated', detail: missing }

@@ -90,7 +90,7 @@ function usageOf(name: string, { usage, long = {} }: OptionRules): string {
  */
 export function crictl(env: ProcessEnv): Program {
   return (process) =>
-    exitCodeOf(runCommand(env, process), ({ message }) =>
+    exitCodeOf(process.computer, runCommand(env, process), ({ message }) =>
       process.errors.write(bytesOf(`FATA[0000] ${message.replaceAll('\n', ' ')}\n`)),
     )
 }

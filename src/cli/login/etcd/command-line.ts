@@ -39,7 +39,7 @@ export const unreadFlags = {
 
 export function toolProgram(env: ProcessEnv, tool: Tool): Program {
   return (process) =>
-    exitCodeOf(runTool(env, process, tool), ({ message }) =>
+    exitCodeOf(process.computer, runTool(env, process, tool), ({ message }) =>
       process.errors.write(bytesOf(`Error: ${message}\n`)),
     )
 }

@@ -111,7 +111,7 @@ function helpOf({ command, path, definitions }: FoundCommand<Command<KubeadmCall
 export function kubeadm(env: ProcessEnv, host: KubeadmHost): Program {
   const hint = 'To see the stack trace of this error execute with --v=5 or higher'
   return (process) =>
-    exitCodeOf(run(env, host, process), ({ message }) =>
+    exitCodeOf(process.computer, run(env, host, process), ({ message }) =>
       process.errors.write(bytesOf(`error: ${message}\n${hint}\n`)),
     )
 }

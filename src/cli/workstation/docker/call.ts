@@ -51,7 +51,9 @@ export function imageTool(name: string, tool: ImageTool) {
     return yield* command.run({ host, process, flags })
   }
   return (host: DockerHost, process: Process, args: readonly string[]): Task<number> =>
-    exitCodeOf(run(host, process, args), ({ message }) => printStatus(process, message))
+    exitCodeOf(process.computer, run(host, process, args), ({ message }) =>
+      printStatus(process, message),
+    )
 }
 
 export const printStatus = (process: Process, line: string): Task<unknown> =>

@@ -63,7 +63,7 @@ const kind: Cli<Command<InstallerCall>> = {
 
 export function kindProgram(host: InstallerHost): Program {
   return (process) =>
-    exitCodeOf(run(host, process), ({ message }) =>
+    exitCodeOf(process.computer, run(host, process), ({ message }) =>
       process.errors.write(bytesOf(`ERROR: ${message}\n`)),
     )
 }

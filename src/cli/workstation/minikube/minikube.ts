@@ -117,7 +117,8 @@ const withProfiles = {
 }
 
 export function minikubeProgram(host: MinikubeHost): Program {
-  return (process) => exitCodeOf(run(host, process), ({ message }) => process.reportError(message))
+  return (process) =>
+    exitCodeOf(process.computer, run(host, process), ({ message }) => process.reportError(message))
 }
 
 function* run(host: MinikubeHost, process: Process): Task<unknown> {

@@ -64,6 +64,7 @@ export function createEnvironment(options: EnvironmentOptions): Environment {
     now,
     sleep: (delay) => sleep(delay, signal),
     random: (bound) => randomInt(bound),
+    recordGap: ({ notice }) => notice,
     listen: () => false,
     // biome-ignore lint/correctness/useYield: there are no programs to wait for
     *run([name]) {

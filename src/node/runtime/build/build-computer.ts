@@ -1,7 +1,9 @@
 import type { LazyModule } from '../../../sim/lazy-module'
+import { recordComponentGap } from '../../../sim/notices'
 import type { ProcessEnv } from '../../../sim/process'
 import { Future, type Task } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
+import type { Gap } from '../../../std/gap'
 import { FileSystem } from '../../../userland/files/file-system'
 import { makePath } from '../../../userland/files/make-path'
 import { newProgram } from '../../../userland/files/node'
@@ -73,6 +75,10 @@ export class BuildComputer implements Computer {
   /** The root file tree: the image's files plus everything that the command wrote. */
   get tree(): FileTree {
     return this.files.mounts.find(({ at }) => at === '')?.tree as FileTree
+  }
+
+  recordGap(gap: Gap): string {
+    return recordComponentGap(this.#env, gap)
   }
 
   now(): Micros {

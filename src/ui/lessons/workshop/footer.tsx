@@ -2,7 +2,7 @@ import { ArrowLeft, ArrowRight, Check, CircleHelp, X } from 'lucide-react'
 import { useState } from 'react'
 import type { Workshop } from '../../../workshops/format/workshop'
 import { shellWord } from '../../../workshops/play/install'
-import { excerptOf } from '../../../workshops/play/lines'
+import { excerptOf, refusalOf } from '../../../workshops/play/lines'
 import { type CheckResult, verify } from '../../../workshops/play/scripts'
 import { Button } from '../../base/controls/button'
 import { ManualLink } from '../../base/controls/manual-link'
@@ -143,9 +143,10 @@ function SetupNotes({ page }: { readonly page: number }) {
       lines.findLast(
         ({ line }) => line.includes(shellWord(workshop, path)) && !line.startsWith('chmod '),
       )
-    if (!outcome || (outcome.code === 0 && !outcome.gap)) return null
+    const gap = outcome && refusalOf(outcome)
+    if (!outcome || (outcome.code === 0 && !gap)) return null
     const name = path.slice(workshop.scenario ? workshop.scenario.length + 1 : 0)
-    if (outcome.code === undefined && !outcome.gap)
+    if (outcome.code === undefined && !gap)
       return (
         <p key={path} className="workshop-note text-muted">
           The setup script {name} is still running.
@@ -155,14 +156,11 @@ function SetupNotes({ page }: { readonly page: number }) {
       <details key={path} className="px-2.5 pb-1.5 text-[13px]" data-testid="workshop-setup">
         <summary className="text-amber">
           The setup script {name}{' '}
-          {outcome.gap
-            ? "needs something that isn't simulated"
-            : `failed with code ${outcome.code}`}
-          .
+          {gap ? "needs something that isn't simulated" : `failed with code ${outcome.code}`}.
         </summary>
         <p className="whitespace-pre-line">
-          {outcome.gap ?? excerptOf(outcome.output)}
-          {'\n'}The cluster may differ from the text. {outcome.gap && <ManualLink topic="limits" />}
+          {gap ?? excerptOf(outcome.output)}
+          {'\n'}The cluster may differ from the text. {gap && <ManualLink topic="limits" />}
         </p>
       </details>
     )
