@@ -7,12 +7,14 @@ import { readText } from './files'
 import { linkedFiles } from './links'
 import { parseMarkdown } from './markdown'
 import { findWorkingDirectory, type WorkingDirectory } from './working-directory'
-import { type Block, commandsOf, type Workshop } from './workshop'
+import { type Block, commandsOf, type Unread, type Workshop } from './workshop'
 
 export interface ParsedPage extends WorkingDirectory {
   readonly tree: Root
   /** In the order of the text. */
   readonly blocks: ReadonlyMap<Nodes, Block>
+  /** One sentence for each include or code block that wasn't read, in the order of the text. */
+  readonly unread: readonly Unread[]
 }
 
 const annotationPattern = /\{\{ *((?:exec|execute|copy|open|interrupt)\b[^}]*)?\}\}/
@@ -26,12 +28,12 @@ export function parsePage(workshop: Workshop, path: string): ParsedPage {
   const { tree, lines } = parseMarkdown(path, text)
   const found = new Map<Nodes, FoundBlock>()
   const parents: Nodes[] = []
-  let [detailsDepth, lead] = [0, [] as string[]]
+  let [detailsDepth, section, lead] = [0, 0, [] as string[]]
   for (const { node, depth } of descendants(tree)) {
     parents[depth] = node
     if (node.type === 'html')
       detailsDepth += node.value.split(/<details/i).length - node.value.split(/<\/details/i).length
-    if (node.type === 'heading') lead = []
+    if (node.type === 'heading') [section, lead] = [section + 1, []]
     if (node.type === 'paragraph' || node.type === 'heading') lead.push(textIn(node))
     if (node.type !== 'code' && node.type !== 'inlineCode') continue
     const line = lines[lineOf(node) - 1] ?? 1
@@ -39,7 +41,7 @@ export function parsePage(workshop: Workshop, path: string): ParsedPage {
       node.type === 'code'
         ? readCode(node, line)
         : readInline(node, line, parents[depth - 1] as Parents)
-    if (block) found.set(node, { ...block, isInDetails: detailsDepth > 0, lead })
+    if (block) found.set(node, { ...block, isInDetails: detailsDepth > 0, section, lead })
     if (node.type === 'code') lead = []
   }
   const all = [...found.values()]
@@ -50,7 +52,7 @@ export function parsePage(workshop: Workshop, path: string): ParsedPage {
     node,
     { ...block, file: files[index] },
   ])
-  return { tree, blocks: new Map(blocks), ...place }
+  return { tree, blocks: new Map(blocks), unread: [], ...place }
 }
 
 function readCode(node: Code, line: number) {

@@ -64,6 +64,8 @@ export interface Block {
   /** Whether it has Killercoda's `{{exec}}`, with which one click runs all of it. */
   readonly isAnnotated: boolean
   readonly isInDetails: boolean
+  /** The number of headings above it, so the blocks below one heading share it. */
+  readonly section: number
   /** Undefined unless it can be saved as a file. */
   readonly file?: SuggestedFile | undefined
 }
@@ -73,6 +75,13 @@ export interface SuggestedFile {
   readonly name: string
   /** `made-up`: the text has no name for it. `shown`: the text only quotes a file that exists. */
   readonly origin: 'text' | 'made-up' | 'shown'
+}
+
+/** Something on a page that is neither played nor saved, although its author may expect that. */
+export interface Unread {
+  readonly line: number
+  /** One short sentence. */
+  readonly text: string
 }
 
 export const commandsOf = (blocks: readonly Pick<Block, 'parts'>[]): readonly Command[] =>
