@@ -240,12 +240,16 @@ export interface Socket {
   readonly daemon?: string
 }
 
+export const defaultDevice = 'eth0'
+
 /** The network of a pod or a machine, as its processes use it. */
 export interface Network {
   /** The primary IP address of the pod or machine. */
   readonly address: string
   /** The additional IPv6 address of the pod or machine. Undefined if it has none. */
   readonly address6?: string | undefined
+  /** The name of the device that has these addresses. Undefined for `defaultDevice`. */
+  readonly device?: string | undefined
   /**
    * Resolves a host name to at least one address: from `/etc/hosts`, or else through the name
    * servers and search list of `/etc/resolv.conf`.

@@ -2,7 +2,7 @@
 
 import type { Task } from '../../../../sim/task'
 import { formatIpv6, parseIpv6 } from '../../../../std/ipv6'
-import type { Network } from '../../../net/network'
+import { defaultDevice, type Network } from '../../../net/network'
 import { hardwareOf as hardwareFacts } from '../../hardware'
 import { reportUnsimulated } from '../../options'
 import type { Process } from '../../process'
@@ -53,7 +53,7 @@ function subnetOf6(address: string): { readonly net: string; readonly gateway: s
 
 const lifetimeLine = '       valid_lft forever preferred_lft forever\n'
 
-/** Formats the `inet6` lines of `ip addr` for eth0. Empty if the interface has no IPv6 address. */
+/** Formats the `inet6` lines of `ip addr` for the device. Empty if the interface has no IPv6 address. */
 function formatInet6Lines({ address, address6 }: Network): string {
   if (address6 === undefined) return ''
   const lines = [`${address6}/64 scope global`, `${linkLocalOf(address)}/64 scope link`]
@@ -61,20 +61,20 @@ function formatInet6Lines({ address, address6 }: Network): string {
 }
 
 function* printIpv6Routes(process: Process, to?: string): Task<void> {
-  const { address6 } = process.computer.network
+  const { address6, device = defaultDevice } = process.computer.network
   if (address6 === undefined) return
   const { gateway, net } = subnetOf6(address6)
   const end = 'metric 256 pref medium'
   yield* process.print(
     to
-      ? `${to} from :: via ${gateway} dev eth0 src ${address6} metric 1024 pref medium\n`
-      : `${net}/64 dev eth0 proto kernel ${end}\nfe80::/64 dev eth0 proto kernel ${end}\ndefault via ${gateway} dev eth0 metric 1024 pref medium\n`,
+      ? `${to} from :: via ${gateway} dev ${device} src ${address6} metric 1024 pref medium\n`
+      : `${net}/64 dev ${device} proto kernel ${end}\nfe80::/64 dev ${device} proto kernel ${end}\ndefault via ${gateway} dev ${device} metric 1024 pref medium\n`,
   )
 }
 
 export function* ip(process: Process): Task<number> {
   const { network } = process.computer
-  const { address, address6 } = network
+  const { address, address6, device = defaultDevice } = network
   const { gateway, net, last } = subnetOf(address)
   const args = process.args.slice(1)
   const isBrief = args.some((arg) => /^-br(ief)?$/.test(arg))
@@ -96,7 +96,7 @@ export function* ip(process: Process): Task<number> {
   )
   const state = process.style === 'gnu' ? ' state UNKNOWN group default' : ''
   const up = process.style === 'gnu' ? ' state UP group default' : ''
-  const device = rest.find((arg) => /^(lo|eth0)$/.test(arg))
+  const selected = rest.find((arg) => arg === 'lo' || arg === device)
   const family = args.findLast((arg) => /^-[46]$/.test(arg))
   const brief6 = address6 ? `${address6}/64 ${linkLocalOf(address)}/64 ` : ''
   const links = [
@@ -108,13 +108,13 @@ export function* ip(process: Process): Task<number> {
       inet6: `    inet6 ::1/128 scope host \n${lifetimeLine}`,
     },
     {
-      name: 'eth0',
-      brief: `eth0@if12        UP             ${address}/24 ${brief6}\n`,
-      link: `2: eth0@if12: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu 1500 qdisc noqueue${up} qlen 1000\n    link/ether ${macAddressOf(address)} brd ff:ff:ff:ff:ff:ff\n`,
-      inet: `    inet ${address}/24 brd ${last} scope global eth0\n${lifetimeLine}`,
+      name: device,
+      brief: `${`${device}@if12`.padEnd(16)} UP             ${address}/24 ${brief6}\n`,
+      link: `2: ${device}@if12: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu 1500 qdisc noqueue${up} qlen 1000\n    link/ether ${macAddressOf(address)} brd ff:ff:ff:ff:ff:ff\n`,
+      inet: `    inet ${address}/24 brd ${last} scope global ${device}\n${lifetimeLine}`,
       inet6: formatInet6Lines(network),
     },
-  ].filter(({ name }) => device === undefined || name === device)
+  ].filter(({ name }) => selected === undefined || name === selected)
   if (/^a(d(d(r(e(s(s)?)?)?)?)?)?$/.test(object)) {
     const entries = links.map(({ brief, link, inet, inet6 }) => {
       if (isBrief) return brief
@@ -132,11 +132,11 @@ export function* ip(process: Process): Task<number> {
     }
     yield* process.print(
       destination
-        ? `${destination} via ${gateway} dev eth0  src ${address} \n`
-        : `default via ${gateway} dev eth0 \n${net}/24 dev eth0 scope link  src ${address} \n`,
+        ? `${destination} via ${gateway} dev ${device}  src ${address} \n`
+        : `default via ${gateway} dev ${device} \n${net}/24 dev ${device} scope link  src ${address} \n`,
     )
   } else if (/^n(e(i(g(h)?)?)?)?$/.test(object)) {
-    yield* process.print(`${gateway} dev eth0 lladdr ${macAddressOf(gateway)} REACHABLE \n`)
+    yield* process.print(`${gateway} dev ${device} lladdr ${macAddressOf(gateway)} REACHABLE \n`)
   } else {
     yield* process.errors.write(
       object === ''
@@ -149,7 +149,7 @@ export function* ip(process: Process): Task<number> {
 }
 
 export function* ifconfig(process: Process): Task<number> {
-  const { address, address6 } = process.computer.network
+  const { address, address6, device: own = defaultDevice } = process.computer.network
   const inet6Lines = address6
     ? [
         `          inet6 addr: ${address6}/64 Scope:Global\n`,
@@ -165,7 +165,7 @@ export function* ifconfig(process: Process): Task<number> {
 
 `
   const links: { readonly [name: string]: string } = {
-    eth0: `eth0      Link encap:Ethernet  HWaddr ${macAddressOf(address).toUpperCase()}  
+    [own]: `${own.padEnd(9)} Link encap:Ethernet  HWaddr ${macAddressOf(address).toUpperCase()}  
           inet addr:${address}  Bcast:${subnetOf(address).last}  Mask:255.255.255.0
 ${inet6Lines}          UP BROADCAST RUNNING MULTICAST  MTU:1500  Metric:1
 ${counters}`,
@@ -190,9 +190,10 @@ ${counters}`,
 export function* route(process: Process): Task<number> {
   const [verb = ''] = process.args.filter((arg) => /^(add|del|delete)$/.test(arg))
   if (verb) yield* reportUnsimulated(process, [`route ${verb}`])
-  const { gateway, net } = subnetOf(process.computer.network.address)
+  const { address, device = defaultDevice } = process.computer.network
+  const { gateway, net } = subnetOf(address)
   const row = (to: string, via: string, mask: string, flags: string) =>
-    `${to.padEnd(16)}${via.padEnd(16)}${mask.padEnd(16)}${flags.padEnd(6)}0      0        0 eth0\n`
+    `${to.padEnd(16)}${via.padEnd(16)}${mask.padEnd(16)}${flags.padEnd(6)}0      0        0 ${device}\n`
   yield* process.print(
     'Kernel IP routing table\nDestination     Gateway         Genmask         Flags Metric Ref    Use Iface\n' +
       row('0.0.0.0', gateway, '0.0.0.0', 'UG') +
@@ -202,7 +203,8 @@ export function* route(process: Process): Task<number> {
 }
 
 export function* arp(process: Process): Task<number> {
-  const { gateway } = subnetOf(process.computer.network.address)
-  yield* process.print(`? (${gateway}) at ${macAddressOf(gateway)} [ether]  on eth0\n`)
+  const { address, device = defaultDevice } = process.computer.network
+  const { gateway } = subnetOf(address)
+  yield* process.print(`? (${gateway}) at ${macAddressOf(gateway)} [ether]  on ${device}\n`)
   return 0
 }
