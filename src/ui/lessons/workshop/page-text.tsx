@@ -127,7 +127,9 @@ function renderCode(node: ParsedElement, { blocks }: Context): ReactNode {
   if (node.tagName === 'pre')
     return (
       <CodeBlock
-        block={block ?? { text, line: 0, parts: [], isAnnotated: false, isInDetails: false }}
+        block={
+          block ?? { text, line: 0, parts: [], isAnnotated: false, isInDetails: false, section: 0 }
+        }
       />
     )
   if (block) return <InlineCommand block={block} />
