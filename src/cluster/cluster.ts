@@ -544,6 +544,10 @@ export class Cluster {
   ): Inspection | undefined {
     if (request.kind === 'scripts') return this.scripts.inspect()
     if (request.kind === 'lines') return this.commandLog.outcomes.inspect(request.after)
+    if (request.kind === 'gaps') {
+      const { gaps } = this.sim.causes
+      return { kind: 'gaps', reachedCount: gaps.reachedCount, entries: gaps.since(request.after) }
+    }
     if (request.kind === 'carryOver') return this.laptop.carryOver()
     if (request.kind === 'files') return this.laptop.homeFiles()
     if (

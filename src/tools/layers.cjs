@@ -67,7 +67,7 @@ const table = {
     'lab',
     'client',
     'api',
-    'sim/time',
+    'sim/(gap-record|time)',
   ],
 
   lessons: [
@@ -130,7 +130,7 @@ const table = {
     'net',
     'files',
     'lab/(commands/(docker|parse-command)|host/clone)',
-    'lab/(inspections/(charts|gaps|inspection|lines)|commands/commands|lesson-checks/words|spec)',
+    'lab/(inspections/(charts|inspection|lines)|commands/commands|lesson-checks/words|spec)',
     'client',
     'api',
     'sim',

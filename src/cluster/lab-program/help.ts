@@ -57,6 +57,7 @@ export const overview = (): string =>
     ...offeredTypes.map((type) => `  ${usageOf(type)}`),
     '  lab diagnose',
     '  lab result',
+    '  lab gaps',
     '  lab eval CHECK',
     '',
     'Run "lab help COMMAND" for the values that a command accepts.',
@@ -79,7 +80,7 @@ function candidatesAfter(
   prefix: string,
   machines: readonly string[],
 ): readonly string[] {
-  if (name === undefined) return [...offeredTypes, 'diagnose', 'result', 'eval', 'help']
+  if (name === undefined) return [...offeredTypes, 'diagnose', 'result', 'gaps', 'eval', 'help']
   if (name === 'help') return args.length === 0 ? offeredTypes : []
   const type = typeNamed(name)
   if (!type) return []

@@ -25,6 +25,7 @@ import type { TrafficDeps } from '../traffic/traffic'
 import type { TrafficGenerator } from '../traffic/traffic-generator'
 import type { UserActions } from '../user-actions/user-actions'
 import { parseArguments } from './arguments'
+import { formatGaps } from './gaps-text'
 import { helpFor, overview, refusals, typeNamed, usageOf } from './help'
 
 /** The part of a `Cluster` that the user's computer acts on. */
@@ -65,19 +66,14 @@ export function labProgram(host: LabHost, hiddenReason: () => HiddenReason | und
     const reason = hiddenReason()
     if (reason && explains(name, args)) return yield* refuse(process, hiddenReasonTexts[reason])
     if (name === 'eval') return yield* evaluate(host, process, args.join(' '))
-    if (isExplanation(name) && !args.includes('--help') && !args.includes('-h')) {
+    if (isReport(name) && !args.includes('--help') && !args.includes('-h')) {
       if (args[0])
         return yield* refuse(process, `unexpected argument "${args[0]}"\nUsage: lab ${name}`)
-      const diagnosis = host.diagnose()
-      const text =
-        name === 'result'
-          ? formatReport(host.results.report(diagnosis))
-          : formatDiagnosis(diagnosis, host.sim.now)
-      return yield* succeed(process, text)
+      return yield* succeed(process, formatLabReport(host, name))
     }
     const isHelp = ['help', '--help', '-h'].includes(name)
     const subject = isHelp ? args[0] : name
-    if (subject === undefined || subject === 'eval' || isExplanation(subject))
+    if (subject === undefined || subject === 'eval' || isReport(subject))
       return yield* succeed(process, overview())
     const type = typeNamed(subject)
     if (!type) return yield* refuse(process, `unknown command "${subject}"; "lab help" lists them`)
@@ -96,6 +92,16 @@ export function labProgram(host: LabHost, hiddenReason: () => HiddenReason | und
 }
 
 const isExplanation = (name: string) => name === 'diagnose' || name === 'result'
+
+const isReport = (name: string) => isExplanation(name) || name === 'gaps'
+
+function formatLabReport(host: LabHost, name: string): string {
+  if (name === 'gaps') return formatGaps(host.sim.causes.gaps)
+  const diagnosis = host.diagnose()
+  return name === 'result'
+    ? formatReport(host.results.report(diagnosis))
+    : formatDiagnosis(diagnosis, host.sim.now)
+}
 
 /** Whether a command would print causes. CEL can call a function only by its literal name. */
 function explains(name: string, args: readonly string[]): boolean {

@@ -7,7 +7,10 @@ import {
   runDownloadBytesMax,
   runDownloadsMax,
 } from '../../lab/host/download'
+import { recordComponentGap } from '../../sim/notices'
+import type { ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
+import { refusedGap } from '../../std/gap'
 
 const limitMessage =
   `A run can download at most ${runDownloadsMax} files and ` +
@@ -58,4 +61,19 @@ export class Downloads {
     for (const future of futures) future.resolve(previous ?? result)
     return undefined
   }
+}
+
+/** Records a gap for the running line if the download fails, unless a real computer couldn't resolve its host either. */
+export function recordFailure(
+  env: ProcessEnv,
+  url: string,
+  download: Future<DownloadResult>,
+): Future<DownloadResult> {
+  const cause = env.causes.current
+  download.onDone((result) => {
+    if (!('reason' in result) || result.reason === 'unresolved') return
+    const gap = refusedGap('download', url, result.message)
+    env.causes.within(cause, () => recordComponentGap(env, gap))
+  })
+  return download
 }

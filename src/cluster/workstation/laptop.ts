@@ -36,7 +36,7 @@ import { machineNetwork } from '../machine-network'
 import { listFiles } from '../user-actions/home-files'
 import { copyHome, outlivesCluster } from './carry-over'
 import { dockerHost } from './docker-host'
-import { Downloads } from './downloads'
+import { Downloads, recordFailure } from './downloads'
 import { hostAdvice } from './host-advice'
 import { kubectlDial } from './kubectl-dial'
 import { MachineConsole } from './machine-console'
@@ -243,7 +243,7 @@ export class Laptop {
       open: (process) => this.browser.open(process, process.args.slice(1)),
       adviceForHost: (url, program) =>
         hostAdvice(url, program, trafficDeps.ingressHosts.find(url.host)),
-      download: (url, exited) => this.downloads.request(url, exited),
+      download: (url, exited) => recordFailure(env, url, this.downloads.request(url, exited)),
     })
     return { ...tools, commands: commandLog }
   }

@@ -1,15 +1,32 @@
-/** A refusal, in the wordings that programs use. A notice about an ignored option is none. */
-const refusal = /Kubarium (doesn't simulate(?!.* no effect)|simulates only|only downloads|can't )/
-/** What a container prints in place of a program that it doesn't run. */
-const guess =
-  /^(kubarium: (guessing that|this image is only partly)|simulated as a generic server for) /
-const messageLengthMax = 400
+// The run's gap record, as the lab channel and `lab gaps` give it.
+import type { GapEntry } from '../../sim/gap-record'
+import type { Gap } from '../../std/gap'
 
-/** Returns the line of a program's output that shows it reached something that isn't simulated. */
-export function findGap(output: string, code: number): string | undefined {
-  if (!/ubarium|simulated/.test(output)) return undefined
-  return output
-    .split('\n')
-    .map((line) => line.trim().slice(0, messageLengthMax))
-    .find((line) => guess.test(line) || (code !== 0 && refusal.test(line)))
+export interface GapsRequest {
+  readonly kind: 'gaps'
+  /** Selects the entries that were reached after an earlier inspection with this `reachedCount`. */
+  readonly after: number
+}
+
+export interface GapsInspection {
+  readonly kind: 'gaps'
+  readonly reachedCount: number
+  readonly entries: readonly GapEntry[]
+}
+
+const handlingWords = { refused: 'Refused', ignored: 'Ignored', guessed: 'Guessed' } as const
+
+/** Returns one line, such as `Ignored option -b: Kubarium doesn't simulate -b, so it has no effect`. */
+export const describeGap = ({ handling, kind, name, notice }: Gap): string =>
+  `${handlingWords[handling]} ${kind} ${name}: ${notice}`.replace(/\s+/g, ' ')
+
+/** Returns each gap once, without the place, the action and the count of its entries. */
+export function distinctGaps(gaps: readonly Gap[]): Gap[] {
+  const byKey = new Map<string, Gap>()
+  for (const { handling, kind, name, notice, isDisplayOnly } of gaps) {
+    const key = `${handling} ${kind} ${name}`
+    if (!byKey.has(key))
+      byKey.set(key, { handling, kind, name, notice, ...(isDisplayOnly && { isDisplayOnly }) })
+  }
+  return [...byKey.values()]
 }

@@ -6,6 +6,7 @@ import type { LabCommand } from '../commands/commands'
 import type { StoryAnchor } from '../explanations/story'
 import type { UserObjectsInspection } from '../runs/user-objects'
 import type { ChartFilesRequest, ChartInspection, HelmRequest } from './charts'
+import type { GapsInspection, GapsRequest } from './gaps'
 import type { HistoryInspection, HistoryRequest, IncidentsInspection } from './history'
 import type { LinesInspection, LinesRequest, SupportInspection, SupportRequest } from './lines'
 import type { ScriptsInspection } from './scripts'
@@ -17,6 +18,7 @@ import type { ApiRequestsInspection, RaftInspection } from './store-inspection'
  */
 export type InspectRequest =
   | LinesRequest
+  | GapsRequest
   | SupportRequest
   | { readonly kind: 'machine'; readonly machine: string }
   | { readonly kind: 'pod'; readonly namespace: string; readonly name: string }
@@ -328,6 +330,7 @@ export interface AutoscalerInspection extends AutoscalerReport {
 
 export type Inspection =
   | LinesInspection
+  | GapsInspection
   | SupportInspection
   | ApiRequestsInspection
   | AutoscalerInspection

@@ -1,6 +1,7 @@
 // Plays a workshop from its first page to its last, and reports what a student will meet.
 import { minutes } from '../../sim/time'
 import { OpenError } from '../../transfer/app/limits'
+import { appliedFiles } from '../format/applied-files'
 import { readTextOrNone } from '../format/files'
 import { type ParsedPage, parsePage } from '../format/parse-page'
 import { workshopSpec } from '../format/read-workshop'
@@ -13,14 +14,16 @@ import {
 } from '../format/workshop'
 import { install, prepareDirectory, saveCommand } from '../play/install'
 import { lineMinutesMax } from '../play/lines'
-import { type CheckResult, foregroundLine, scriptLine, startScript, verify } from '../play/scripts'
-import { describeCause, type Judgment, reportNote, type WorkshopReport } from './report'
+import { foregroundLine, scriptLine, startScript, verify } from '../play/scripts'
+import { buildReport, type PlayedPage } from './build-report'
+import { judgeCheck } from './judge'
+import { Ledger } from './ledger'
+import type { WorkshopReport } from './report'
 import { type CheckHost, Student } from './student'
 import type { TypedOutcome } from './terminal'
 
 const endlessScript = `It didn't end within ${lineMinutesMax} minutes of the cluster's time, so the check went on. Make it exit, unless it has to keep running.`
 
-const isSkipped = ({ verdict }: Judgment): boolean => verdict !== 'ok' && verdict !== 'failed'
 const onlyReads = ({ text }: Command): boolean => /^(kubectl|k) (get|describe|logs) /.test(text)
 
 /** Whether a checked step means a manifest to be applied, although none of its commands does so. */
@@ -38,66 +41,69 @@ export async function checkWorkshop(
   workshop: Workshop,
   options: CheckOptions,
 ): Promise<WorkshopReport> {
-  const student = new Student(options, workshopSpec(workshop))
+  const check = new Check(workshop, options)
   try {
-    return await new Check(workshop, student, options.onProgress).run()
+    return await check.run()
   } finally {
-    student.close()
+    check.student.close()
   }
 }
 
 class Check {
+  readonly student: Student
   readonly #workshop: Workshop
-  readonly #student: Student
   readonly #onProgress: CheckOptions['onProgress']
-  readonly #report: WorkshopReport
-  /** The latest command that couldn't run, in this page or this scenario. */
-  #skipped: string | undefined
-  /** The latest script that didn't succeed. It is a likelier cause than any command. */
-  #skippedScript: string | undefined
+  readonly #ledger = new Ledger()
+  readonly #pages: PlayedPage[] = []
+  /** The text of each block that the check has saved, by its file name. */
+  readonly #savedTexts = new Map<string, string>()
 
-  constructor(workshop: Workshop, student: Student, onProgress: CheckOptions['onProgress']) {
-    const { title, preset, warnings } = workshop
+  constructor(workshop: Workshop, options: CheckOptions) {
     this.#workshop = workshop
-    this.#student = student
-    this.#onProgress = onProgress
-    this.#report = {
-      title,
-      preset,
-      commands: [],
-      scripts: [],
-      checks: [],
-      standIns: [],
-      warnings: [...warnings],
-      note: reportNote,
-    }
+    this.#onProgress = options.onProgress
+    this.student = new Student(options, workshopSpec(workshop), async () => {
+      await this.#collectGaps()
+      this.#ledger.forgetActions()
+    })
+  }
+
+  get #played(): PlayedPage {
+    return this.#pages.at(-1)!
   }
 
   async run(): Promise<WorkshopReport> {
-    const { pages, setup } = this.#workshop
+    const { pages, setup, warnings } = this.#workshop
     this.#onProgress(0, pages[0]!)
-    const error = await install(this.#student.lab, this.#workshop)
-    if (error) this.#report.warnings.push(error)
-    await this.#runScripts({ background: setup }, 'setup')
+    const error = await install(this.student.lab, this.#workshop)
     for (const [index, page] of pages.entries()) {
+      this.#pages.push({ page, scripts: [], commands: [], gaps: [], saved: [], unread: [] })
       this.#onProgress(index / pages.length, page)
+      if (index === 0) await this.#runScripts({ background: setup }, 'setup')
       await this.#runScripts(page, index)
       const parsed = this.#parse(page)
       if (parsed) await this.#playPage(page, parsed)
-      await this.#student.stopCommands()
+      await this.student.stopCommands()
+      if (index === pages.length - 1) await this.student.settle()
+      await this.#collectGaps()
     }
-    await this.#student.settle()
-    return { ...this.#report, standIns: [...this.#student.standIns].sort() }
+    return buildReport(this.#workshop, this.#pages, error ? [...warnings, error] : warnings)
   }
 
-  /** Undefined, with a warning, if one of a course's pages can't be read. */
+  async #collectGaps(): Promise<void> {
+    const others = this.#ledger.assign(await this.student.takeGaps())
+    // The programs that only the check has run, such as its first try of a step's check, don't count.
+    this.#played.gaps.push(...others.filter(({ kind }) => kind === 'image' || kind === 'field'))
+  }
+
+  /** Undefined if one of a course's pages can't be read. */
   #parse({ path }: WorkshopPage): ParsedPage | undefined {
     try {
       return parsePage(this.#workshop, path)
     } catch (error) {
       const { pages, scenario } = this.#workshop
       if (!(error instanceof OpenError) || pages.length === 1 || scenario !== undefined) throw error
-      return void this.#report.warnings.push(error.message)
+      this.#played.isUnreadable = true
+      return void this.#played.unread.push({ line: 0, text: error.message })
     }
   }
 
@@ -105,7 +111,7 @@ class Check {
     { background, foreground }: Partial<WorkshopPage>,
     key: string | number,
   ): Promise<void> {
-    const [student, workshop] = [this.#student, this.#workshop]
+    const [student, workshop] = [this.student, this.#workshop]
     const started =
       background && (await startScript(student.lab, scriptLine(workshop, background), key))
     const outcomes: [string, TypedOutcome][] = []
@@ -114,95 +120,89 @@ class Check {
       const line = foregroundLine(workshop, foreground)
       outcomes.push([foreground, await student.type(line, minutes(lineMinutesMax))])
     }
-    if (started) outcomes.push([background, await started.wait(`${lineMinutesMax}m`)])
-    // A failed download counts for the script that is judged first.
-    if (!readTextOrNone(workshop, foreground ?? '').includes('https://')) outcomes.reverse()
-    for (const [file, outcome] of outcomes) {
-      const judgment = student.judge(outcome)
-      const isEndless = judgment.verdict === 'ok' && outcome.code === undefined
-      this.#report.scripts.push({ file, ...judgment, ...(isEndless && { detail: endlessScript }) })
-      if (judgment.verdict !== 'ok') this.#skippedScript = file
+    // The foreground script often waits for the other one, which is therefore the earlier step.
+    if (started) outcomes.unshift([background, await started.wait(`${lineMinutesMax}m`)])
+    for (const [place, outcome] of outcomes) {
+      const judged = student.judge(outcome)
+      const isEndless = judged.verdict === 'ok' && outcome.code === undefined
+      const finding = isEndless
+        ? ({ ...judged, detail: endlessScript, conclusion: 'look-at-it' } as const)
+        : judged
+      const text = this.#withManifests(readTextOrNone(workshop, place))
+      this.#played.scripts.push(this.#ledger.add({ place, text, finding }))
     }
   }
 
-  /** Runs a step's check. Without a file that it couldn't download, its result means nothing. */
-  async #verify(file: string): Promise<CheckResult> {
-    await this.#student.settle()
-    const result = await verify(this.#student.lab, this.#workshop, file)
-    const { verdict, detail = '' } = this.#student.judge({ code: 0, output: '' })
-    const lacksFile = verdict === 'needs-download' && result.verdict === 'failed'
-    return lacksFile ? { verdict: 'not-simulated', detail } : result
-  }
-
-  /** Returns the likeliest reason why a check fails after the commands of its step. */
-  #explainFailure(blocks: readonly Block[]): string {
-    if (this.#skippedScript) return describeCause(this.#skippedScript)
-    if (!blocks.some(({ parts, file }) => parts.length > 0 || file))
-      return 'The step has no solution to play.'
-    if (this.#skipped) return describeCause(this.#skipped)
-    const standIn = this.#student.standIns.size > 0 ? ', or the real program of a stand-in' : ''
-    return `It may need an edit or another step in prose${standIn}.`
+  /** Appends the manifests that a command or a script applies, as evidence of what it makes. */
+  #withManifests(text: string, parsed?: ParsedPage): string {
+    const saved = [...this.#savedTexts].filter(([name]) => text.includes(`-f ${name}`))
+    const stored = appliedFiles(this.#workshop, text, parsed)
+    const manifests = [
+      ...saved.map(([, content]) => content),
+      ...stored.map((path) => readTextOrNone(this.#workshop, path)),
+    ]
+    return [text, ...manifests.flatMap((one) => one.match(/^ {1,4}name: .*/gm) ?? [])].join('\n')
   }
 
   async #playPage(page: WorkshopPage, parsed: ParsedPage): Promise<void> {
-    const [student, workshop] = [this.#student, this.#workshop]
+    const [student, workshop] = [this.student, this.#workshop]
     const blocks = [...parsed.blocks.values()]
+    this.#played.unread.push(...parsed.unread)
     const changeDirectory =
       blocks.length > 0 && (await prepareDirectory(student.lab, workshop, parsed))
     if (changeDirectory) {
-      this.#skipped = undefined
       await student.leaveShell()
       await student.type(changeDirectory)
     }
-    const before = page.verify && (await this.#verify(page.verify))
-    for (const block of blocks) await this.#playBlock(page, block, blocks)
+    const runCheck = async (file: string) => {
+      await student.settle()
+      return verify(student.lab, workshop, file)
+    }
+    const before = page.verify && (await runCheck(page.verify))
+    for (const [index, block] of blocks.entries()) {
+      if (block.section !== blocks[index - 1]?.section) student.beginSection()
+      await this.#playBlock(block, parsed)
+    }
     if (!page.verify || !before) return
-    const { verdict: after, detail } = await this.#verify(page.verify)
-    const lines =
-      after === 'passed' ? [] : [detail, after === 'failed' && this.#explainFailure(blocks)]
-    const text = lines.filter(Boolean).join('\n') || undefined
-    this.#report.checks.push({
-      step: page.step ?? 0,
-      file: page.verify,
-      before: before.verdict,
-      after,
-      detail: text,
+    const hasSolution = blocks.some(({ parts, file }) => parts.length > 0 || file)
+    const after = hasSolution ? await runCheck(page.verify) : before
+    const step = this.#ledger.add({
+      place: page.verify,
+      text: '',
+      finding: judgeCheck(after, hasSolution),
     })
+    this.#played.check = [{ file: page.verify, before: before.verdict, after: after.verdict }, step]
   }
 
-  async #playBlock(page: WorkshopPage, block: Block, blocks: readonly Block[]): Promise<void> {
-    const { file, text, isAnnotated } = block
+  async #playBlock(block: Block, parsed: ParsedPage): Promise<void> {
+    const { page } = this.#played
     const { pages } = this.#workshop
-    const commands = commandsOf([block])
-    const isApplied = file && page.verify && isSolution(block, blocks)
-    if (file && (file.origin === 'text' || isApplied)) {
-      if (!this.#student.isOnNode) await this.#student.leaveShell()
-      await this.#student.type(saveCommand(file.name, text))
-    }
-    if (isApplied)
-      this.#report.warnings.push(
-        `${page.path}:${block.line}: The check applied this manifest, although no command does.`,
-      )
-    if (isApplied && (await this.#student.type(`kubectl apply -f ${file.name}`)).code !== 0)
-      this.#skipped = `${page.path}:${block.line}`
+    const blocks = [...parsed.blocks.values()]
+    const applied = await this.#save(block, page.verify !== undefined && isSolution(block, blocks))
     // Some authors show a transcript, and then the same command with a button.
-    const buttons = isAnnotated ? [] : commandsOf(blocks.filter((other) => other.isAnnotated))
-    for (const command of commands.filter(
-      (one) => !buttons.some((other) => other.text === one.text),
-    )) {
+    const buttons = block.isAnnotated ? [] : commandsOf(blocks.filter((one) => one.isAnnotated))
+    const commands = commandsOf([block]).filter(
+      ({ text }) => !buttons.some((one) => one.text === text),
+    )
+    for (const command of [...applied, ...commands]) {
       const share = (pages.indexOf(page) + blocks.indexOf(block) / blocks.length) / pages.length
       this.#onProgress(share, page, command.text)
-      const judgment = await this.#student.run(command)
-      const mayFollowFrom =
-        judgment.verdict === 'failed' ? (this.#skippedScript ?? this.#skipped) : undefined
-      this.#report.commands.push({
-        file: page.path,
-        line: command.line,
-        command: command.text,
-        ...judgment,
-        mayFollowFrom,
+      const step = this.#ledger.add({
+        place: `${page.path}:${command.line}`,
+        text: this.#withManifests(command.text, parsed),
+        finding: await this.student.run(command),
       })
-      if (isSkipped(judgment) && !onlyReads(command)) this.#skipped = `${page.path}:${command.line}`
+      this.#played.commands.push([command, step])
     }
+  }
+
+  /** Saves a block whose name the text gives, or that is a solution. Returns the command that applies a solution. */
+  async #save({ file, text, line }: Block, isApplied: boolean): Promise<readonly Command[]> {
+    if (!file || !(file.origin === 'text' || isApplied)) return []
+    if (!this.student.isOnNode) await this.student.leaveShell()
+    await this.student.type(saveCommand(file.name, text))
+    this.#savedTexts.set(file.name, text)
+    this.#played.saved.push({ name: file.name, line, isApplied })
+    return isApplied ? [{ text: `kubectl apply -f ${file.name}`, line, placeholders: [] }] : []
   }
 }

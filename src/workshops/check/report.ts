@@ -1,85 +1,101 @@
 // The report of `kubarium workshop check`, which is also its JSON.
+import type { Gap } from '../../std/gap'
+import type { Unread } from '../format/workshop'
 import type { CheckResult } from '../play/scripts'
 
-const verdicts = ['ok', 'failed', 'needs-input', 'needs-download', 'not-simulated'] as const
+export const verdicts = ['ok', 'failed', 'needs-input', 'needs-download', 'not-simulated'] as const
+
+/** From the best to the worst. A page gets the worst conclusion of its steps. */
+export const conclusions = [
+  'works',
+  'works-with-differences',
+  'look-at-it',
+  'cannot-be-finished',
+] as const
+
+export type Conclusion = (typeof conclusions)[number]
 
 export interface Judgment {
   readonly verdict: (typeof verdicts)[number]
-  /** The error, or what is missing. For `ok`, that the command keeps running. */
+  /** The error, or what is missing. For `ok`, that the command keeps running or has answered no. */
   readonly detail?: string | undefined
 }
 
-export interface CommandReport extends Judgment {
+/** What a command, a script and a step's check have in common. */
+export interface StepReport {
+  /** What it reached that isn't simulated, also later in the pods that it created. */
+  readonly gaps: readonly Gap[]
+  /** The earlier step, as `FILE` or `FILE:LINE`, that would have made what this one lacks. */
+  readonly mayFollowFrom?: string | undefined
+  /** The file, object or variable that the step `mayFollowFrom` would have made. */
+  readonly lacks?: string | undefined
+  /** Its part in the conclusion of its page. */
+  readonly conclusion: Conclusion
+}
+
+export interface CommandReport extends Judgment, StepReport {
   readonly file: string
   readonly line: number
   readonly command: string
-  /** For a failure, an earlier script or command that couldn't run, as `FILE` or `FILE:LINE`. */
-  readonly mayFollowFrom?: string | undefined
 }
 
-export interface CheckReport {
+export interface ScriptReport extends Judgment, StepReport {
+  readonly file: string
+  /** The path of its page. The `setup` of `kubarium.yaml` counts for the first page. */
+  readonly page: string
+}
+
+export interface CheckReport extends StepReport {
   readonly step: number
   readonly file: string
+  readonly page: string
   readonly before: CheckResult['verdict']
   readonly after: CheckResult['verdict']
   readonly detail?: string | undefined
 }
 
+export interface SavedFile {
+  readonly name: string
+  /** The line of the block that it came from. */
+  readonly line: number
+  /** Whether the check also applied it, because the step's check needs that and no command does it. */
+  readonly isApplied: boolean
+}
+
+export interface PageReport {
+  readonly file: string
+  readonly title: string
+  readonly conclusion: Conclusion
+  /** What was reached during the page, but by none of its commands, scripts and checks. */
+  readonly gaps: readonly Gap[]
+  readonly saved: readonly SavedFile[]
+  /** What the check didn't read or play. Line 0 means the whole page. */
+  readonly unread: readonly Unread[]
+}
+
 export interface WorkshopReport {
   readonly title: string
   readonly preset: string
-  readonly commands: CommandReport[]
+  /** The worst conclusion of its pages. */
+  readonly conclusion: Conclusion
+  readonly pages: readonly PageReport[]
+  readonly commands: readonly CommandReport[]
   /** The setup, background and foreground scripts. */
-  readonly scripts: (Judgment & { readonly file: string })[]
-  readonly checks: CheckReport[]
-  readonly standIns: string[]
-  readonly warnings: string[]
+  readonly scripts: readonly ScriptReport[]
+  readonly checks: readonly CheckReport[]
+  readonly standIns: readonly string[]
+  readonly warnings: readonly string[]
   readonly note: string
 }
 
 export const reportNote =
-  '"ok" means only that the command succeeded. Its output wasn\'t compared with the text, and steps in prose weren\'t done.'
+  "The check doesn't compare a command's output with the text, and does nothing that only the prose asks for."
 
-export const describeCause = (place: string): string =>
-  `This may follow from ${place}, which didn't run in full.`
-
-export const hasFailure = ({ commands, checks }: WorkshopReport): boolean =>
-  commands.some(({ verdict }) => verdict === 'failed') ||
+export const hasFailure = ({ commands, scripts, checks }: WorkshopReport): boolean =>
+  [...commands, ...scripts].some(({ verdict }) => verdict === 'failed') ||
   checks.some(({ after }) => after === 'failed')
 
-/** Returns the report as text. It lists what isn't `ok`, each like a compiler's error. */
-export function formatReport(report: WorkshopReport): string {
-  const { title, preset, commands, scripts, checks, standIns, warnings, note } = report
-  const entry = (head: string, ...details: (string | undefined)[]) =>
-    [head, ...details.flatMap((text) => text?.match(/.+/g) ?? [])].join('\n    ')
-  const counts = verdicts
-    .map((verdict) => `${commands.filter((one) => one.verdict === verdict).length} ${verdict}`)
-    .filter((text) => !text.startsWith('0 '))
-  const sections = [
-    [
-      `${title}, on the preset ${preset}`,
-      `Commands: ${counts.join(', ') || 'none found'}`,
-      ...warnings,
-    ],
-    scripts
-      .filter(({ detail, verdict }) => detail || verdict !== 'ok')
-      .map((one) => entry(`${one.file}: ${one.verdict}`, one.detail)),
-    commands
-      .filter(({ verdict }) => verdict !== 'ok')
-      .map(({ file, line, verdict, command, detail, mayFollowFrom }) =>
-        entry(
-          `${file}:${line}: ${verdict}: ${command.replace(/\n.*/s, ' …')}`,
-          detail,
-          mayFollowFrom && describeCause(mayFollowFrom),
-        ),
-      ),
-    checks.map(({ step, before, after, detail }) =>
-      entry(`Check of step ${step}: ${before} before its commands, ${after} after them`, detail),
-    ),
-    standIns.length > 0
-      ? [entry('These images run as stand-ins, without their own programs:', ...standIns)]
-      : [],
-    [note],
-  ]
-  return sections.flatMap((lines) => lines.join('\n') || []).join('\n\n')
-}
+export const worstConclusion = (
+  parts: readonly { readonly conclusion: Conclusion }[],
+): Conclusion =>
+  conclusions.findLast((one) => parts.some(({ conclusion }) => conclusion === one)) ?? 'works'

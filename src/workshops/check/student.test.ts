@@ -28,9 +28,9 @@ type Row = string | readonly [command: string, verdict: Judgment['verdict'], det
 async function play(student: Student, rows: readonly Row[]): Promise<void> {
   for (const row of rows) {
     const [text, verdict = 'ok', detail] = typeof row === 'string' ? [row] : row
-    const judgment = await student.run({ text, line: 7, placeholders: findPlaceholders(text) })
+    const found = await student.run({ text, line: 7, placeholders: findPlaceholders(text) })
     expect
-      .soft(judgment, text)
+      .soft({ verdict: found.verdict, detail: found.detail }, text)
       .toEqual({ verdict, detail: detail && expect.stringContaining(detail) })
   }
 }

@@ -1,16 +1,16 @@
-import type { Pod } from '../../api/generated/core-v1'
 import type { DownloadResult } from '../../lab/host/download'
 import type { LabChannel } from '../../lab/lab'
 import type { ClusterSpec } from '../../lab/spec/spec'
+import type { GapEntry } from '../../sim/gap-record'
 import { type Micros, minutes, seconds } from '../../sim/time'
 import { isComplete } from '../../userland/shell/language/source'
 import { firstWord, startsCommand } from '../format/commands'
 import { clusterTools } from '../format/first-words'
-import { callsIn, keepsRunning, opensShell, standInsIn } from '../format/needs'
+import { callsIn, keepsRunning, opensShell } from '../format/needs'
 import type { Command } from '../format/workshop'
 import { carryOver } from '../play/carry-over'
-import { excerptOf } from '../play/lines'
-import type { Judgment } from './report'
+import { readGaps } from '../play/lines'
+import { type Finding, isObstacle, judge } from './judge'
 import { type CheckedCluster, Terminal, type TypedOutcome } from './terminal'
 
 type Download = (url: string, signal: AbortSignal) => Promise<DownloadResult>
@@ -28,28 +28,37 @@ const limitFor = (command: string): Micros =>
   waitingCommand.test(command) ? minutes(11) : seconds(140)
 /** The errors of a command whose predecessor the student was meant to stop. */
 const stillRunning = /address already in use|tunnel process is already running/
+const incompleteCommand = "It isn't complete. Close its quote, loop or here-document."
 const nestedShellsMax = 4
 /** How long a watch or a tunnel gets to fail. */
 const startLimit = seconds(3)
 
 /** Types a workshop's commands as a student would, with further terminals for those that keep running. */
 export class Student {
-  readonly standIns = new Set<string>()
   readonly #host: CheckHost
+  readonly #beforeReplacement: () => Promise<void>
   #cluster: CheckedCluster
   /** Undefined until the next command needs it. */
   #terminal: Terminal | undefined
   #busyTerminals: Terminal[] = []
-  /** The latest download that failed, until a judgment has reported it. */
-  #failedDownload: string | undefined
+  /** The URLs that the host didn't download. */
+  readonly #skippedUrls = new Set<string>()
+  /** The gap record's `reachedCount` at the last `takeGaps`. */
+  #takenCount = 0
   /** Whether the cluster didn't settle last time, as with a pod that keeps crashing. */
   #isRestless = false
   /** The command that was typed last outside any pod or node. */
   #opener = ''
-  /** The judgment for the commands of a shell that couldn't be opened. */
-  #skippedShell: Judgment | undefined
+  /** The finding for the commands of a shell that couldn't be opened. */
+  #skippedShell: Finding | undefined
 
-  constructor(host: CheckHost, spec: ClusterSpec) {
+  /** `beforeReplacement` is called before a command such as `kind create cluster` replaces the cluster. */
+  constructor(
+    host: CheckHost,
+    spec: ClusterSpec,
+    beforeReplacement = async (): Promise<void> => {},
+  ) {
+    this.#beforeReplacement = beforeReplacement
     this.#host = host
     this.#cluster = this.#start(spec)
   }
@@ -67,26 +76,27 @@ export class Student {
     this.#cluster.close()
   }
 
-  /** Waits until the cluster is idle, and notes its stand-ins. */
+  /** Waits until the cluster is idle. */
   async settle(): Promise<void> {
     const [result] = await this.lab.command([
       { type: 'settle', within: this.#isRestless ? '20s' : '90s' },
     ])
     this.#isRestless = !result?.ok
-    for (const { metadata, spec } of (await this.lab.objects(['Pod'])) as readonly Pod[]) {
-      const found = await this.lab.inspect({
-        kind: 'pod',
-        namespace: metadata.namespace ?? '',
-        name: metadata.name,
-      })
-      for (const { name, image = '' } of [...(spec.initContainers ?? []), ...spec.containers]) {
-        const container = found?.kind === 'pod' && found.containers.find((one) => one.name === name)
-        if (container && container.source === 'guessed') this.standIns.add(image)
-      }
-    }
   }
 
-  async run(command: Command): Promise<Judgment> {
+  /** Returns the entries of the gap record that were reached since the last call. */
+  async takeGaps(): Promise<readonly GapEntry[]> {
+    const { entries, reachedCount } = await readGaps(this.lab, this.#takenCount)
+    this.#takenCount = reachedCount
+    return entries
+  }
+
+  /** The commands below a new heading no longer belong in a shell that couldn't be opened. */
+  beginSection(): void {
+    this.#skippedShell = undefined
+  }
+
+  async run(command: Command): Promise<Finding> {
     const { text, line, interrupts } = command
     if (interrupts) await this.stopCommands()
     const tool = callsIn(text).find(([name = '']) => clusterTools.has(name))?.[0]
@@ -97,14 +107,15 @@ export class Student {
     const leavesClient =
       this.#terminal?.isInClient && (tool || startsCommand(text)) && !/^(set|type) /.test(text)
     if (this.#terminal?.isRemote && (isExit || leavesClient)) await this.#terminal.press('\x04')
-    if (isExit) return { verdict: 'ok' }
+    if (isExit) return { verdict: 'ok', gaps: [], conclusion: 'works' }
     if (tool && this.#terminal?.isRemote && !(await this.#shellHas(tool))) await this.leaveShell()
     if (!this.#terminal?.isRemote) this.#opener = text
-    const judgment = await this.#attempt(command)
-    const { verdict } = judgment
+    const finding = await this.#attempt(command)
+    const { verdict, conclusion } = finding
+    const detail = `It belongs in the shell that line ${line} opens.`
     if (verdict !== 'ok' && verdict !== 'failed' && opensShell(text) && !this.#terminal?.isRemote)
-      this.#skippedShell = { verdict, detail: `It belongs in the shell that line ${line} opens.` }
-    return judgment
+      this.#skippedShell = { verdict, detail, gaps: [], conclusion }
+    return finding
   }
 
   /** On the nodes of minikube and kind, a text means only the container runtime. */
@@ -114,15 +125,13 @@ export class Student {
     return (await this.type(`command -v ${tool}`)).code === 0
   }
 
-  async #attempt({ text, placeholders }: Command): Promise<Judgment> {
+  async #attempt(command: Command): Promise<Finding> {
+    const { text, placeholders } = command
     if (placeholders.length > 0)
-      return { verdict: 'needs-input', detail: `The student fills in ${placeholders.join(', ')}.` }
-    if (editorCommand.test(text)) return this.judge({ output: '', opensEditor: true })
+      return this.#skip(command, `The student fills in ${placeholders.join(', ')}.`)
+    if (editorCommand.test(text)) return this.#skip(command, 'It opens an editor.')
     if (!isComplete(`${text}\n`))
-      return {
-        verdict: 'failed',
-        detail: "It isn't complete. Close its quote, loop or here-document.",
-      }
+      return this.judge({ code: 2, output: incompleteCommand, gaps: [] }, text)
     await this.settle()
     const { time } = await this.lab.state()
     let outcome = await this.type(text)
@@ -130,16 +139,34 @@ export class Student {
       await this.stopCommands()
       outcome = await this.type(text)
     }
-    const [standIn] = outcome.code === undefined && opensShell(text) ? standInsIn(text) : []
-    if (standIn)
-      outcome = {
-        ...outcome,
-        gap: `${standIn} runs as a stand-in server. Add "-- sh" for a shell.`,
-      }
+    const standIn = outcome.gaps.find(({ kind }) => kind === 'image')
+    if (standIn && outcome.code === undefined && opensShell(text)) {
+      const detail = `${standIn.name} runs as a stand-in server. Add "-- sh" for a shell.`
+      return { ...this.judge(outcome, text), verdict: 'not-simulated', detail }
+    }
     const { clusterRequest: request } = await this.lab.state()
-    if (!request || request.at < time) return this.judge(outcome)
+    if (!request || request.at < time) return this.judge(outcome, text)
     await this.#replaceCluster(request.spec)
-    return this.judge(await this.type(request.line))
+    return this.judge(await this.type(request.line), text)
+  }
+
+  /** Judges a command that the student must complete, by what the programs' tables say about it. */
+  async #skip(command: Command, detail: string): Promise<Finding> {
+    const gaps = this.#terminal?.isRemote ? [] : await this.#foresee(command)
+    const obstacle = gaps.find(isObstacle)
+    if (obstacle)
+      return {
+        verdict: 'not-simulated',
+        detail: obstacle.notice,
+        gaps,
+        conclusion: 'cannot-be-finished',
+      }
+    const conclusion = gaps.length > 0 ? 'works-with-differences' : 'works'
+    return { verdict: 'needs-input', detail, gaps, conclusion }
+  }
+
+  async #foresee(_command: Command): Promise<readonly GapEntry[]> {
+    return []
   }
 
   /** Types a line. If it keeps running, it keeps a terminal until `stopCommands`. */
@@ -163,17 +190,9 @@ export class Student {
     return outcome
   }
 
-  judge({ code, output, gap, opensEditor, question }: TypedOutcome): Judgment {
-    const download = this.#failedDownload
-    this.#failedDownload = undefined
-    if (opensEditor) return { verdict: 'needs-input', detail: 'It opens an editor.' }
-    if (gap) return { verdict: 'not-simulated', detail: gap }
-    if (download) return { verdict: 'needs-download', detail: download }
-    if (question) return { verdict: 'needs-input', detail: `It asks "${question}"` }
-    if (code === undefined) return { verdict: 'ok', detail: 'It keeps running.' }
-    return code === 0
-      ? { verdict: 'ok' }
-      : { verdict: 'failed', detail: excerptOf(output) || `It exited with ${code}.` }
+  /** `command` is undefined for a script. */
+  judge(outcome: TypedOutcome, command?: string): Finding {
+    return judge(outcome, { command, skippedUrls: this.#skippedUrls })
   }
 
   async stopCommands(): Promise<void> {
@@ -192,6 +211,8 @@ export class Student {
   }
 
   async #replaceCluster(spec: ClusterSpec): Promise<void> {
+    await this.#beforeReplacement()
+    this.#takenCount = 0
     const old = this.#cluster
     this.#cluster = this.#start(spec)
     this.#terminal = undefined
@@ -202,8 +223,7 @@ export class Student {
   #start(spec: ClusterSpec): CheckedCluster {
     return this.#host.startCluster(spec, async (url, signal) => {
       const result = await this.#host.download(url, signal)
-      if ('reason' in result && result.reason !== 'unresolved')
-        this.#failedDownload = `${url}: ${result.message}`
+      if ('reason' in result && result.reason !== 'size') this.#skippedUrls.add(url)
       return result
     })
   }

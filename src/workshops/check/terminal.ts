@@ -1,12 +1,11 @@
 import type { Connection, ConnectionFrame } from '../../client/connection'
 import type { Transport } from '../../client/transport'
-import { findGap } from '../../lab/inspections/gaps'
 import type { LineOutcome } from '../../lab/inspections/lines'
 import { type LabChannel, shellPath } from '../../lab/lab'
 import { formatDuration, send } from '../../lessons/play/send'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { bytesOf, textOf } from '../../std/bytes'
-import { plainOutput, readLines, refusalOf } from '../play/lines'
+import { plainOutput, readGaps, readLines } from '../play/lines'
 
 /** A paused cluster of its own. */
 export interface CheckedCluster {
@@ -16,8 +15,7 @@ export interface CheckedCluster {
 }
 
 /** `code` is undefined if the command still runs. */
-export interface TypedOutcome extends Pick<LineOutcome, 'code' | 'output'> {
-  readonly gap?: string | undefined
+export interface TypedOutcome extends Pick<LineOutcome, 'code' | 'output' | 'gaps' | 'action'> {
   readonly opensEditor?: boolean
   /** What it has asked and still waits for, such as a password. */
   readonly question?: string | undefined
@@ -40,6 +38,8 @@ export class Terminal {
   #isRaw = false
   #opensEditor = false
   #exitCode: number | undefined
+  /** The action of the latest line that reported an outcome. The lines in a pod's shell share it. */
+  #action: number | undefined
 
   /** It has the directory and exported variables of the terminal that was used last. */
   constructor({ lab, transport }: CheckedCluster) {
@@ -68,6 +68,7 @@ export class Terminal {
   async type(command: string, limit: Micros): Promise<TypedOutcome> {
     if (this.#output === '') await this.#runUntil(() => this.#isAtPrompt, seconds(5))
     const { lastId } = await readLines(this.#lab)
+    const { reachedCount } = await readGaps(this.#lab)
     const wasRemote = this.#isRaw
     const readOutcome = async () =>
       (await readLines(this.#lab, lastId)).lines.findLast(({ line }) => command.startsWith(line))
@@ -78,13 +79,16 @@ export class Terminal {
     }, limit)
     const output = textOf(this.#output)
     const outcome = await readOutcome()
-    if (this.#opensEditor) return { output, opensEditor: true }
+    this.#action = outcome?.action ?? this.#action
+    const { entries } = await readGaps(this.#lab, reachedCount)
+    const gaps = entries.filter(({ action }) => action !== undefined && action === this.#action)
+    const reached = { output, gaps, action: outcome?.action }
+    if (this.#opensEditor) return { ...reached, opensEditor: true }
     const question = questionLine.exec(plainOutput(output).split('\n').at(-1)!)?.[0].trim()
-    if (!isDone) return { output, gap: outcome && refusalOf(outcome), question }
-    if (outcome)
-      return { ...outcome, gap: refusalOf(outcome), code: this.#exitCode ?? outcome.code ?? 0 }
+    if (!isDone) return { ...reached, question }
+    if (outcome) return { ...outcome, code: this.#exitCode ?? outcome.code ?? 0 }
     const code = this.#exitCode ?? (wasRemote && this.#isRaw ? await this.#askForCode() : 0)
-    return { code, output: output.replace(/^.*\r?\n|.*$/g, ''), gap: findGap(output, code) }
+    return { code, output: output.replace(/^.*\r?\n|.*$/g, ''), gaps }
   }
 
   /** Presses Ctrl+C, or with `\x04` Ctrl+D. Returns whether a prompt followed. */

@@ -1,4 +1,5 @@
 // Runs lines in shells without a terminal. They are inputs of the run, so they survive a reload.
+import type { GapsInspection } from '../../lab/inspections/gaps'
 import type { LineOutcome, LinesInspection } from '../../lab/inspections/lines'
 import type { LabChannel } from '../../lab/lab'
 
@@ -12,6 +13,15 @@ export async function readLines(
 ): Promise<LinesInspection> {
   const found = await lab.inspect({ kind: 'lines', after })
   return found?.kind === 'lines' ? found : { kind: 'lines', lastId: 0, lines: [] }
+}
+
+/** Returns the gap record's entries that were reached after `after`. Without it, only `reachedCount` is of use. */
+export async function readGaps(
+  lab: LabChannel,
+  after = Number.MAX_SAFE_INTEGER,
+): Promise<GapsInspection> {
+  const found = await lab.inspect({ kind: 'gaps', after })
+  return found?.kind === 'gaps' ? found : { kind: 'gaps', reachedCount: 0, entries: [] }
 }
 
 export interface StartedLine {
@@ -40,9 +50,6 @@ export async function startLine(
     stop: () => lab.command([{ type: 'closeShell', session }]),
   }
 }
-
-export const refusalOf = ({ gaps }: LineOutcome): string | undefined =>
-  gaps.find(({ handling }) => handling === 'refused')?.notice
 
 let sessionCount = 0
 

@@ -1,14 +1,18 @@
 // Runs the scripts of a scenario's page. All run in bash, whatever their first line names.
+import type { LineOutcome } from '../../lab/inspections/lines'
 import type { LabChannel } from '../../lab/lab'
+import type { GapEntry } from '../../sim/gap-record'
 import { readTextOrNone } from '../format/files'
 import type { Workshop } from '../format/workshop'
 import { shellWord } from './install'
-import { excerptOf, lineMinutesMax, refusalOf, runLine, type StartedLine, startLine } from './lines'
+import { excerptOf, lineMinutesMax, runLine, type StartedLine, startLine } from './lines'
 
 export interface CheckResult {
   readonly verdict: 'passed' | 'failed' | 'not-simulated'
   /** The end of the script's output, or what isn't simulated. */
   readonly detail: string
+  /** Undefined for a result that was stored. */
+  readonly outcome?: LineOutcome
 }
 
 export function scriptLine(workshop: Workshop, path: string): string {
@@ -31,28 +35,26 @@ export function foregroundLine(workshop: Workshop, path: string): string {
   return `${mayExit ? 'bash' : 'source'} ${shellWord(workshop, path)}`
 }
 
-/** Runs a step's `verify`. One that reaches something that isn't simulated neither passes nor fails. */
+/** Runs a step's `verify`. One whose result rests on a gap neither passes nor fails. */
 export async function verify(
   lab: LabChannel,
   workshop: Workshop,
   path: string,
 ): Promise<CheckResult> {
   const outcome = await runLine(lab, scriptLine(workshop, path))
-  const { code, output } = outcome
-  const gap = refusalOf(outcome)
-  const missing =
-    gap ?? (code === 0 ? undefined : await findRequiredGap(lab, readTextOrNone(workshop, path)))
-  if (missing) return { verdict: 'not-simulated', detail: missing }
+  const { code, gaps, output } = outcome
+  const gap = gaps.find((one) => spoilsCheck(one, code === 0))
+  if (gap) return { verdict: 'not-simulated', detail: gap.notice, outcome }
   const endless = `${path} didn't end within ${lineMinutesMax} minutes of the cluster's time, so it was stopped.`
   return {
     verdict: code === 0 ? 'passed' : 'failed',
     detail: code === undefined ? endless : excerptOf(output),
+    outcome,
   }
 }
 
-/** A script that first tests for a program fails without ever calling it. */
-async function findRequiredGap(lab: LabChannel, script: string): Promise<string | undefined> {
-  const tests = script.matchAll(/(?:^ *|if |! )(?:command -v|which|type|hash) ([a-z][\w-]*)/gm)
-  const found = await lab.inspect({ kind: 'support', calls: [...tests].map(([, name]) => [name!]) })
-  return found?.kind === 'support' ? found.gaps.find(Boolean) : undefined
+/** A failure also means nothing after a lost download, a test for a missing program, or a stand-in's response. */
+function spoilsCheck({ handling, kind, name, pod, image }: GapEntry, hasPassed: boolean): boolean {
+  if (handling === 'refused') return kind !== 'download' || !hasPassed
+  return !hasPassed && handling === 'guessed' && kind === 'program' && (!pod || name === image)
 }

@@ -1,13 +1,13 @@
 import { ArrowLeft, ArrowRight, Check, CircleHelp, X } from 'lucide-react'
 import { useState } from 'react'
+import { describeGap, distinctGaps } from '../../../lab/inspections/gaps'
 import type { Workshop } from '../../../workshops/format/workshop'
 import { shellWord } from '../../../workshops/play/install'
-import { excerptOf, refusalOf } from '../../../workshops/play/lines'
+import { excerptOf } from '../../../workshops/play/lines'
 import { type CheckResult, verify } from '../../../workshops/play/scripts'
 import { Button } from '../../base/controls/button'
 import { ManualLink } from '../../base/controls/manual-link'
 import { saveTabs } from '../../commands/shell/tab-files'
-import { consentStateOf } from '../../session/downloads/consent-state'
 import type { Session } from '../../session/owners/session'
 import { updateWorkshopProgress, workshopStore } from '../../session/teaching/open-workshop'
 import { Warning } from './code-block'
@@ -25,17 +25,13 @@ const verdicts = {
   },
 }
 
-/** Without a file that it couldn't download, a check's failure means nothing. */
 async function runCheck(
   session: Session,
   workshop: Workshop,
   script: string,
 ): Promise<CheckResult> {
   await saveTabs(session)
-  consentStateOf(session).failure = undefined
-  const result = await verify(session.engine.lab, workshop, script)
-  const detail = result.verdict === 'failed' && consentStateOf(session).failure
-  return detail ? { verdict: 'not-simulated', detail } : result
+  return verify(session.engine.lab, workshop, script)
 }
 
 /** The state of the setup, a step's check, and the buttons to the pages around this one. */
@@ -143,10 +139,13 @@ function SetupNotes({ page }: { readonly page: number }) {
       lines.findLast(
         ({ line }) => line.includes(shellWord(workshop, path)) && !line.startsWith('chmod '),
       )
-    const gap = outcome && refusalOf(outcome)
-    if (!outcome || (outcome.code === 0 && !gap)) return null
+    const gaps = distinctGaps(outcome ? outcome.gaps : []).filter(
+      ({ handling }) => handling === 'refused',
+    )
+    const hasGap = gaps.length > 0
+    if (!outcome || (outcome.code === 0 && !hasGap)) return null
     const name = path.slice(workshop.scenario ? workshop.scenario.length + 1 : 0)
-    if (outcome.code === undefined && !gap)
+    if (outcome.code === undefined && !hasGap)
       return (
         <p key={path} className="workshop-note text-muted">
           The setup script {name} is still running.
@@ -156,11 +155,16 @@ function SetupNotes({ page }: { readonly page: number }) {
       <details key={path} className="px-2.5 pb-1.5 text-[13px]" data-testid="workshop-setup">
         <summary className="text-amber">
           The setup script {name}{' '}
-          {gap ? "needs something that isn't simulated" : `failed with code ${outcome.code}`}.
+          {outcome.code
+            ? `failed with code ${outcome.code}`
+            : "needs something that isn't simulated"}
+          .
         </summary>
         <p className="whitespace-pre-line">
-          {gap ?? excerptOf(outcome.output)}
-          {'\n'}The cluster may differ from the text. {gap && <ManualLink topic="limits" />}
+          {[outcome.code && excerptOf(outcome.output), ...gaps.map(describeGap)]
+            .filter(Boolean)
+            .join('\n')}
+          {'\n'}The cluster may differ from the text. {hasGap && <ManualLink topic="limits" />}
         </p>
       </details>
     )

@@ -1,5 +1,4 @@
-import { joinPath } from '../../../std/go-path'
-import { isBelow, isYamlOrJson } from '../../../transfer/app/paths'
+import { appliedFiles } from '../../../workshops/format/applied-files'
 import { readTextOrNone } from '../../../workshops/format/files'
 import { standInsIn } from '../../../workshops/format/needs'
 import { type Block, commandsOf } from '../../../workshops/format/workshop'
@@ -8,18 +7,7 @@ import type { Reading } from './reading'
 /** Returns the stand-ins of a block and of the files that it applies, except those that the workshop makes. */
 export function standInsOf({ workshop, parsed }: Reading, block: Block): readonly string[] {
   const commands = commandsOf([block]).map(({ text }) => text)
-  const names = commands.flatMap(
-    (text) => (/ (apply|create) /.test(text) && text.match(/(?<= -f )\S+/g)) || [],
-  )
-  const applied = names.flatMap((name) => {
-    const asset = workshop.assets.find(({ target }) =>
-      target.endsWith(name.replace(/^(~\/|\.?\/)?/, '/')),
-    )
-    const path = asset?.path ?? parsed.links.get(name) ?? joinPath(parsed.directory, name)
-    return [...workshop.files.keys()].filter(
-      (one) => one === path || (isBelow(one, path) && isYamlOrJson(one)),
-    )
-  })
+  const applied = appliedFiles(workshop, commands.join('\n'), parsed)
   const images = standInsIn(
     [
       commands.length === 0 ? block.text : '',

@@ -11,8 +11,6 @@ interface ConsentState {
   readonly confirmedSites: Set<string>
   /** When the user last canceled a prompt, in `performance.now()` time. Undefined after typing. */
   canceledAtMs: number | undefined
-  /** Why the latest download that reached the page failed or was declined. */
-  failure?: string | undefined
 }
 
 export const consentStateOf = perSession<ConsentState>(() => ({

@@ -48,13 +48,6 @@ export async function downloadInPage(
   session: Session,
   request: PageDownload,
 ): Promise<DownloadResult> {
-  const result = await attemptDownload(session, request)
-  if ('reason' in result && result.reason !== 'unresolved')
-    consentStateOf(session).failure = result.message
-  return result
-}
-
-async function attemptDownload(session: Session, request: PageDownload): Promise<DownloadResult> {
   const { workshop } = workshopStore(session.page.run).getState()
   const own =
     workshop &&

@@ -1,0 +1,87 @@
+// Turns the played pages into the report, with a conclusion for each.
+import { distinctGaps } from '../../lab/inspections/gaps'
+import type { GapEntry } from '../../sim/gap-record'
+import type { Command, Unread, Workshop, WorkshopPage } from '../format/workshop'
+import { concludeFromGaps, type LedgerStep, reportOf } from './ledger'
+import {
+  type CheckReport,
+  reportNote,
+  type SavedFile,
+  type WorkshopReport,
+  worstConclusion,
+} from './report'
+
+export interface PlayedPage {
+  readonly page: WorkshopPage
+  readonly scripts: LedgerStep[]
+  readonly commands: (readonly [Command, LedgerStep])[]
+  check?: readonly [Pick<CheckReport, 'file' | 'before' | 'after'>, LedgerStep]
+  readonly gaps: GapEntry[]
+  readonly saved: SavedFile[]
+  readonly unread: Unread[]
+  isUnreadable?: boolean
+}
+
+export function buildReport(
+  { title, preset }: Workshop,
+  played: readonly PlayedPage[],
+  warnings: readonly string[],
+): WorkshopReport {
+  const isPlayed = ({ commands, check }: PlayedPage) => commands.length > 0 || check !== undefined
+  const parts = played.map((one) => {
+    const { path: page, title, step = 0 } = one.page
+    const scripts = one.scripts.map((script) => ({ file: script.place, page, ...reportOf(script) }))
+    const commands = one.commands.map(([{ line, text }, step]) => ({
+      file: page,
+      line,
+      command: text,
+      ...reportOf(step),
+    }))
+    const checks = (one.check ? [one.check] : []).map(([results, played]) => {
+      const { verdict: _, ...rest } = reportOf(played)
+      return { step, page, ...results, ...rest }
+    })
+    // A page of prose is fine between others, but proves nothing alone.
+    const isUnknown = one.isUnreadable || !played.some(isPlayed)
+    const conclusion = worstConclusion([
+      ...scripts,
+      ...commands,
+      ...checks,
+      { conclusion: isUnknown ? 'look-at-it' : concludeFromGaps(one.gaps) },
+    ])
+    const isProse = !isPlayed(one) && !one.isUnreadable
+    const unread = [
+      ...(isProse ? [{ line: 0, text: 'It has no commands to play.' }] : []),
+      ...one.unread,
+    ]
+    const report = {
+      file: page,
+      title,
+      conclusion,
+      gaps: distinctGaps(one.gaps),
+      saved: one.saved,
+      unread,
+    }
+    return { report, scripts, commands, checks }
+  })
+  const pages = parts.map(({ report }) => report)
+  const [commands, scripts, checks] = [
+    parts.flatMap((part) => part.commands),
+    parts.flatMap((part) => part.scripts),
+    parts.flatMap((part) => part.checks),
+  ]
+  const gaps = [...pages, ...commands, ...scripts, ...checks].flatMap((one) => one.gaps)
+  const standIns = [...new Set(gaps.filter(({ kind }) => kind === 'image').map(({ name }) => name))]
+  return {
+    title,
+    preset,
+    conclusion: worstConclusion(pages),
+    pages,
+    commands,
+    scripts,
+    checks,
+    standIns: standIns.sort(),
+    warnings,
+    note: reportNote,
+  }
+}

@@ -1,0 +1,120 @@
+// Decides a typed line's verdict, and its part in the page's conclusion, from its exit code and its gaps.
+import type { GapEntry } from '../../sim/gap-record'
+import type { Gap } from '../../std/gap'
+import { unquotedText } from '../format/shell-text'
+import { excerptOf, plainOutput } from '../play/lines'
+import type { CheckResult } from '../play/scripts'
+import type { Conclusion, Judgment } from './report'
+import type { TypedOutcome } from './terminal'
+
+/** A gap that was foreseen, and so not recorded, has no place. */
+export type ReachedGap = Gap & Partial<Pick<GapEntry, 'pod' | 'image'>>
+
+export interface Finding extends Judgment {
+  readonly gaps: readonly ReachedGap[]
+  readonly conclusion: Conclusion
+  /** The end of its output, if it exited with an error. */
+  readonly errorOutput?: string | undefined
+  /** The action under which the record has what it leads to later. */
+  readonly action?: number | undefined
+}
+
+export interface JudgeOptions {
+  /** The command as it was typed. Undefined for a script. */
+  readonly command?: string | undefined
+  /** The URLs that the check wasn't allowed or able to download, although a student's page may be. */
+  readonly skippedUrls: ReadonlySet<string>
+}
+
+/** A refusal of something that a later step may need. */
+export const isObstacle = ({ handling, isDisplayOnly }: Gap): boolean =>
+  handling === 'refused' && !isDisplayOnly
+
+export function judge(outcome: TypedOutcome, { command, skippedUrls }: JudgeOptions): Finding {
+  const { code, output, gaps, action, opensEditor, question } = outcome
+  const answer = code === 1 && command ? describeAnswer(command, plainOutput(output)) : undefined
+  const hasFailed = code !== undefined && code !== 0 && !answer
+  const finding = (verdict: Judgment['verdict'], detail?: string, conclusion?: Conclusion) => ({
+    verdict,
+    detail,
+    gaps,
+    action,
+    conclusion: conclusion ?? (gaps.length > 0 ? 'works-with-differences' : 'works'),
+    errorOutput: hasFailed ? plainOutput(output) : undefined,
+  })
+  if (opensEditor) return finding('needs-input', 'It opens an editor.')
+  const download = gaps.find(({ kind, name }) => kind === 'download' && skippedUrls.has(name))
+  const refusals = gaps.filter((gap) => gap.handling === 'refused' && !skippedUrls.has(gap.name))
+  // A script may go on after a harmless refusal, and fail for another reason.
+  const decisive = refusals.filter((gap) =>
+    command ? hasFailed || !isTolerated(command, gap) : hasFailed && endsWith(output, gap),
+  )
+  const obstacle = decisive.findLast(isObstacle)
+  if (obstacle) return finding('not-simulated', obstacle.notice, 'cannot-be-finished')
+  if (download) {
+    // The rest of a script that stopped at a download wasn't played.
+    const conclusion = hasFailed && !command ? 'look-at-it' : undefined
+    return finding('needs-download', download.notice, conclusion)
+  }
+  if (hasFailed && decisive.length === 0)
+    return finding('failed', excerptOf(output) || `It exited with ${code}.`, 'look-at-it')
+  const missing = refusals[0] ?? gaps.find(isIgnoredArgument)
+  if (missing) return finding('not-simulated', missing.notice)
+  if (question) return finding('needs-input', `It asks "${question}"`)
+  return finding('ok', code === undefined ? 'It keeps running.' : answer)
+}
+
+const isIgnoredArgument = ({ handling, kind, pod }: GapEntry): boolean =>
+  handling === 'ignored' && (kind === 'option' || kind === 'operand') && pod === undefined
+
+/** Whether a command that succeeded has done its job despite a refusal. A pipe only hides a failure. */
+const isTolerated = (command: string, { pod }: GapEntry): boolean =>
+  pod !== undefined || /\|\||^if /.test(unquotedText(command))
+
+/** Whether a failed script's last words are about the gap, or there are none. */
+function endsWith(output: string, { name, notice }: Gap): boolean {
+  const end = excerptOf(output)
+  return end === '' || end.includes(name) || end.includes(notice.split('\n')[0]!.slice(0, 60))
+}
+
+/** Programs whose exit code 1 is an answer, unless they print an error. */
+const answers: readonly (readonly [call: RegExp, output: RegExp, detail: string])[] = [
+  // kubectl auth can-i delete nodes
+  [/\bauth can-i\b/, /^no\b/m, 'It answered no.'],
+  // kubectl get pods | grep -c web
+  [/(^|\s)[ef]?grep\s/, /^(0\s*)?(command terminated with exit code 1\s*)?$/, 'It found no match.'],
+  // kubectl diff -f web.yaml
+  [/(^|\s)(diff|cmp)\s/, /^(?![\s\S]*^error)/im, 'It found differences.'],
+]
+
+/** Undefined unless the last program of a command has exited with 1 to say no. */
+function describeAnswer(command: string, output: string): string | undefined {
+  const last =
+    unquotedText(command)
+      .trim()
+      .split(/[|;\n]|&&/)
+      .at(-1) ?? ''
+  return answers.find(([call, text]) => call.test(last) && text.test(output.trim()))?.[2]
+}
+
+/** Judges a step's check by its result after the step's commands. */
+export function judgeCheck(result: CheckResult, hasSolution: boolean): Finding {
+  const { verdict, detail, outcome } = result
+  const { gaps = [], code = 0, output = '', action } = outcome ?? {}
+  const conclusion = gaps.length > 0 ? 'works-with-differences' : 'works'
+  if (verdict === 'passed') return { verdict: 'ok', gaps, action, conclusion }
+  if (verdict === 'not-simulated') {
+    const isRefused = gaps.some((gap) => isObstacle(gap) && gap.kind !== 'download')
+    const failure = isRefused ? 'cannot-be-finished' : 'look-at-it'
+    return { verdict, detail, gaps, action, conclusion: code === 0 ? conclusion : failure }
+  }
+  const unsolved = 'The step has no solution to play, so solve it and press Check yourself.'
+  return {
+    verdict,
+    detail: hasSolution ? detail || undefined : unsolved,
+    gaps,
+    action,
+    conclusion: 'look-at-it',
+    errorOutput: hasSolution ? plainOutput(output) : '',
+  }
+}
