@@ -1,8 +1,10 @@
 import { formatTime } from '../api/machinery/time'
 import { EVENTS } from '../api/resources'
+import { recordComponentGap } from '../sim/notices'
 import type { ProcessEnv } from '../sim/process'
 import { Channel, type Task, wait } from '../sim/task'
 import { type Micros, minutes, seconds } from '../sim/time'
+import type { Gap } from '../std/gap'
 import type { ApiClient } from './api-client'
 import { EventNames } from './event-names'
 import { TokenBucket } from './rate-limit'
@@ -132,6 +134,11 @@ export class EventRecorder {
     if (this.#queue.length >= queuedMax) return
     const at = this.#env.clock.wall()
     this.#queue.send({ subject, type, reason, message, fieldPath, at })
+  }
+
+  /** Records a gap, and shows it on an object as a `NotSimulated` Event, which Kubernetes lacks. */
+  reportGap(subject: EventSubject, gap: Gap): void {
+    this.event(subject, 'Warning', 'NotSimulated', recordComponentGap(this.#env, gap))
   }
 
   *#writeLoop(): Task<void> {

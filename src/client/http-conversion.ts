@@ -4,6 +4,7 @@
 import { bodyFormat, mediaTypes, negotiate } from '../api/machinery/negotiation'
 import { failure } from '../api/machinery/status'
 import { type Bytes, bytesOf, textOf } from '../std/bytes'
+import { type GapRecorder, refusedGap } from '../std/gap'
 import { parseUrlQuery } from '../std/url-query'
 import { parseYaml, toYaml } from '../std/yaml-text'
 import type { ApiRequest, ApiResponse, Impersonation } from './request'
@@ -17,9 +18,9 @@ interface HttpMessage {
 type HttpRequest = HttpMessage & { readonly method: string; readonly path: string }
 type HttpResponse = HttpMessage & { readonly status: number }
 
-const watchRefusal = failure(
-  501,
-  'NotImplemented',
+const watchGap = refusedGap(
+  'option',
+  '?watch',
   'Kubarium doesn\'t simulate watches for HTTP programs such as curl. Use "kubectl get --watch --output-watch-events".',
 )
 
@@ -27,9 +28,13 @@ const watchRefusal = failure(
  * Returns the response for a watch, which a simulated HTTP connection can't stream. Undefined for
  * any other request.
  */
-export function refuseWatch({ query, path, accept }: ApiRequest): HttpResponse | undefined {
+export function refuseWatch(
+  { query, path, accept }: ApiRequest,
+  recorder: GapRecorder,
+): HttpResponse | undefined {
   if (path.includes('/proxy/') || !/^(1|true)$/i.test(query?.watch ?? '')) return undefined
-  return toHttpResponse({ status: 501, body: watchRefusal }, { path, accept })
+  const body = failure(501, 'NotImplemented', recorder.recordGap(watchGap))
+  return toHttpResponse({ status: 501, body }, { path, accept })
 }
 
 /** `trace` records the way from the API server's proxy to a pod. */

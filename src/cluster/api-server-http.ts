@@ -42,7 +42,7 @@ export function serveHttp(
   if (request.acceptsServer?.(certificate) === false) return { status: 400, body: '', certificate }
   if (!methods.test(request.method)) return { status: 405, body: '', certificate }
   const apiRequest = toApiRequest(request)
-  const refusal = refuseWatch(apiRequest)
+  const refusal = refuseWatch(apiRequest, server)
   if (refusal) return { ...refusal, certificate }
   const response = new Future<HttpResponse>()
   const isProbe = request.headers['user-agent']?.startsWith('kube-probe/')

@@ -13,18 +13,20 @@ export const recordComponentGap = (env: Pick<ProcessEnv, 'causes' | 'self'>, gap
   env.causes.gaps.add(gap, { machine: env.self.machine })
 
 /**
- * Logs a notice as `line`, records it for the captions, and shows it on the page until the process
- * ends. Does nothing if `notice` is undefined or has been reported.
+ * Records a gap, logs its notice, records it for the captions, and shows it on the page until the
+ * process ends. A process reports each notice once. Does nothing if `gap` is undefined.
  */
 export function reportNotice(
   env: ProcessEnv,
-  notice: string | undefined,
-  line = `W flags.go:64] ${notice}`,
+  gap: Gap | undefined,
+  formatLine = (notice: string) => `W flags.go:64] ${notice}`,
 ): void {
+  if (!gap) return
   const { machine, process } = env.self
+  const notice = recordComponentGap(env, gap)
   const earlier = noticesOf(env.host, process) ?? []
-  if (notice === undefined || earlier.includes(notice)) return
-  env.note('program.output', line)
+  if (earlier.includes(notice)) return
+  env.note('program.output', formatLine(notice))
   env.host.provide(serviceName(process), [...earlier, notice])
   const text = "ignored a setting that Kubarium doesn't simulate"
   env.causes.add({ actor: process, verb: 'notice', machine, text, detail: notice })

@@ -1,6 +1,6 @@
 // Reports the annotations that a real controller acts on, and that its counterpart here ignores.
 import {
-  notSimulatedNotice,
+  ignoredOptions,
   type OptionSupport,
   unsimulatedOptions,
 } from '../../api/machinery/not-simulated'
@@ -32,8 +32,8 @@ export function reportUnsimulatedAnnotations<T extends KubeObject>(
     if (object.metadata.annotations === old?.metadata.annotations) return
     const reported = old ? unsimulatedAnnotations(old, support) : []
     const added = unsimulatedAnnotations(object, support).filter((name) => !reported.includes(name))
-    const notice = notSimulatedNotice(added, 'annotation')
-    if (notice) recorder.event(object, 'Warning', 'NotSimulated', notice)
+    const gap = ignoredOptions(added, 'annotation', 'field')
+    if (gap) recorder.reportGap(object, gap)
   }
   store.addHandler({ onAdd: (object) => report(object), onUpdate: report })
 }

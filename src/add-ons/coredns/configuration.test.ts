@@ -8,7 +8,7 @@ import { configure, handlerForPort } from './configuration'
 import { parseCorefile } from './corefile'
 import { knownDirectives, plugins } from './directives'
 import type { PluginDeps, Reply, Upstream } from './plugin'
-import { flagNotice, flagSupport, optionSupport } from './support'
+import { flagGap, flagSupport, optionSupport } from './support'
 
 const zone = `$TTL 1h
 @   IN SOA ns admin ( 7 ; serial
@@ -33,6 +33,7 @@ function server(text: string) {
     monotonic: () => time,
     wall: () => time,
     random: () => 0,
+    recordGap: ({ notice }) => notice,
     log: (level, line) => logs.push(`${level} ${line}`),
     fail: (line) => logs.push(`FATAL ${line}`),
     read: (path) =>
@@ -351,8 +352,8 @@ describe('what is not simulated', () => {
   })
 
   it('a flag gets a warning', () => {
-    expect(flagNotice(['-conf', '/etc/Corefile'])).toBeUndefined()
-    expect(flagNotice(['-conf=/etc/Corefile', '-quiet'])).toContain('simulate -quiet,')
+    expect(flagGap(['-conf', '/etc/Corefile'])).toBeUndefined()
+    expect(flagGap(['-conf=/etc/Corefile', '-quiet'])?.notice).toContain('simulate -quiet,')
   })
 
   it('is missing from the tables of what is simulated', () => {

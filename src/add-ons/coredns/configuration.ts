@@ -6,7 +6,7 @@ import type { Directive, ServerBlock } from './corefile'
 import { plugins } from './directives'
 import { durationOf, type Handler, type PluginDeps, replyOf, wrongArgCount } from './plugin'
 import { type Binding, isLoopback, parseBinding } from './plugins/bind'
-import { corefileNotices } from './support'
+import { corefileGaps } from './support'
 import { CorefileError } from './tokens'
 import { isWithin, parseZoneKey } from './zones'
 
@@ -86,7 +86,7 @@ export function configure(
       servers.set(port, [...others, served])
     }
   }
-  for (const notice of corefileNotices(blocks)) deps.log('WARNING', notice)
+  for (const gap of corefileGaps(blocks)) deps.log('WARNING', deps.recordGap(gap))
   const all = blocks.flatMap(({ directives }) => directives)
   const find = <T>(name: string, parse: (line: Directive) => T): T | undefined => {
     const line = all.find((directive) => directive.name === name)

@@ -2,6 +2,7 @@ import { sha512 } from '@noble/hashes/sha2.js'
 import { ApiClient } from '../../client/api-client'
 import { systemAccount } from '../../client/service-account'
 import type { LineText, PodProgramContext } from '../../node/runtime/pod-program'
+import { recordComponentGap } from '../../sim/notices'
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import { Future, firstOf, type Task, wait } from '../../sim/task'
 import { type Micros, millis, seconds } from '../../sim/time'
@@ -19,7 +20,7 @@ import { knownDirectives } from './directives'
 import { Metrics } from './metrics'
 import { packetOf } from './packet'
 import type { PluginDeps, Query, Reply, Upstream } from './plugin'
-import { flagNotice } from './support'
+import { flagGap } from './support'
 import { CorefileError } from './tokens'
 
 const defaultVersion = '1.14.2'
@@ -66,6 +67,7 @@ class CoreDns implements Process {
       wall: () => env.clock.wall(),
       random: (bound) => env.random.below(bound),
       log: (level, text) => this.#print(`[${level}] ${text}`),
+      recordGap: (gap) => recordComponentGap(env, gap),
       fail: (text) => this.#fail(`[FATAL] ${text}`, 0),
       read: (path) => this.#read(path),
       addresses: () => [context.network.address, context.network.address6 ?? []].flat(),
@@ -78,8 +80,8 @@ class CoreDns implements Process {
 
   start(): void {
     this.#print('maxprocs: Leaving GOMAXPROCS=4: CPU quota undefined')
-    const notice = flagNotice(this.#context.args)
-    if (notice) this.#deps.log('WARNING', notice)
+    const gap = flagGap(this.#context.args)
+    if (gap) this.#deps.log('WARNING', this.#deps.recordGap(gap))
     try {
       const blocks = this.#load(knownDirectives)
       this.#canonicalCorefile = canonicalForm(blocks)

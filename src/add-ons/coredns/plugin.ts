@@ -2,6 +2,7 @@
 
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
+import type { GapRecorder } from '../../std/gap'
 import { parseGoDuration } from '../../std/go-duration'
 import {
   type DnsMessage,
@@ -93,7 +94,7 @@ export interface Upstream {
 }
 
 /** What plugins need from the CoreDNS process: its clock, log, files and network. */
-export interface PluginDeps {
+export interface PluginDeps extends GapRecorder {
   monotonic(): Micros
   wall(): Micros
   /** Returns a random integer in [0, bound). */

@@ -1,9 +1,11 @@
 // The plugins, plugin options and flags of CoreDNS that are simulated. All others get a warning.
+
 import {
-  notSimulatedNotice,
+  ignoredOptions,
   type OptionSupport,
   unsimulatedOptions,
 } from '../../api/machinery/not-simulated'
+import type { Gap } from '../../std/gap'
 import type { Directive, ServerBlock } from './corefile'
 import { isAddress } from './zones'
 
@@ -55,25 +57,25 @@ function optionsOf({ name, args, block }: Directive): readonly string[] {
     .slice(0, 1)
 }
 
-/** Returns a log line for what a Corefile uses and Kubarium ignores: one for each plugin's options. */
-export function corefileNotices(blocks: readonly ServerBlock[]): string[] {
+/** Returns the gaps for what a Corefile uses and Kubarium ignores: one for each plugin's options. */
+export function corefileGaps(blocks: readonly ServerBlock[]): Gap[] {
   const directives = blocks.flatMap((block) => block.directives)
   const names = directives.map(({ name }) => name)
   const schemes = blocks.flatMap(({ keys }) => keys.flatMap((key) => /^\w+:\/\//.exec(key) ?? []))
-  const notices = [
-    notSimulatedNotice(unsimulatedOptions(names, pluginSupport), 'plugin'),
-    notSimulatedNotice(unsimulatedOptions(schemes, { simulated: 'dns://' }), 'transport'),
+  const gaps = [
+    ignoredOptions(unsimulatedOptions(names, pluginSupport), 'plugin', 'field'),
+    ignoredOptions(unsimulatedOptions(schemes, { simulated: 'dns://' }), 'transport', 'field'),
   ]
   for (const [plugin, support] of optionSupport) {
     const given = directives.filter(({ name }) => name === plugin).flatMap(optionsOf)
-    const notice = notSimulatedNotice(unsimulatedOptions(given, support), 'option')
-    if (notice) notices.push(`plugin/${plugin}: ${notice}`)
+    const gap = ignoredOptions(unsimulatedOptions(given, support), 'option', 'field')
+    if (gap) gaps.push({ ...gap, notice: `plugin/${plugin}: ${gap.notice}` })
   }
-  return notices.filter((notice) => notice !== undefined)
+  return gaps.filter((gap) => gap !== undefined)
 }
 
-/** Returns the log line for the flags that Kubarium ignores. Undefined if there are none. */
-export function flagNotice(args: readonly string[]): string | undefined {
+/** Returns the gap for the flags that Kubarium ignores. Undefined if there are none. */
+export function flagGap(args: readonly string[]): Gap | undefined {
   const given = args.flatMap((arg) => /^--?([a-z][^=]*)/.exec(arg)?.[1] ?? [])
-  return notSimulatedNotice(unsimulatedOptions(given, flagSupport).map((name) => `-${name}`))
+  return ignoredOptions(unsimulatedOptions(given, flagSupport).map((name) => `-${name}`))
 }

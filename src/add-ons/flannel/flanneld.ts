@@ -1,13 +1,15 @@
 // flannel's node agent, `flanneld --kube-subnet-mgr`. It writes the node's subnet to the file that
 // flannel's CNI plugin reads. Packets use the site's routes, whatever the backend is.
+
 import type { Node } from '../../api/generated/core-v1'
 import { addressAt, isInRange, parseRange } from '../../api/machinery/address-range'
-import { notSimulatedNotice } from '../../api/machinery/not-simulated'
+import { ignoredOptions } from '../../api/machinery/not-simulated'
 import { formatTime } from '../../api/machinery/time'
 import { resourcePath } from '../../api/object'
 import { NODES, PODS } from '../../api/resources'
 import type { ApiClient } from '../../client/api-client'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
+import { recordComponentGap } from '../../sim/notices'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
 import type { Task } from '../../sim/task'
 import { parseJson } from '../../std/json'
@@ -64,7 +66,8 @@ function* start(agent: Agent): Task<string | undefined> {
   if (error) return `Error registering network: failed to acquire lease: ${error}`
   log.infoLine(`Wrote subnet file to ${runDirectory}/subnet.env`)
   const ignored = context.args.filter((arg) => arg.startsWith('-') && !simulatedFlag.test(arg))
-  log.infoLine(notSimulatedNotice([`the ${config.backend} backend`, ...ignored]) ?? '')
+  const gap = ignoredOptions([`the ${config.backend} backend`, ...ignored])
+  if (gap) log.infoLine(recordComponentGap(env, gap))
   const port = Number(/--healthz-port=(\d+)/.exec(context.args.join(' '))?.[1])
   if (port) context.network.listen(port, 1, { name: 'flanneld', http: serveHealth })
   return undefined

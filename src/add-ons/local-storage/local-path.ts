@@ -1,11 +1,14 @@
 // Rancher's `LocalPathProvisioner`. A helper pod on the volume's node runs the ConfigMap's scripts.
+
 import type { Pod } from '../../api/generated/core-v1'
-import { notSimulatedNotice } from '../../api/machinery/not-simulated'
+import { ignoredOptions } from '../../api/machinery/not-simulated'
 import { NODES, PODS } from '../../api/resources'
 import { capacityBytes, requestedBytes } from '../../api/storage/claims'
 import { isAlreadyExists, isNotFound } from '../../client/result'
+import { recordComponentGap } from '../../sim/notices'
 import { type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
+import { refusedGap } from '../../std/gap'
 import { parseYaml } from '../../std/yaml-text'
 import type { Provisioner, ProvisionerPod, VolumeRequest } from './controller'
 
@@ -63,8 +66,9 @@ function* provision(pod: ProvisionerPod, { name, claim, storageClass, node }: Vo
   const { parameters = {} } = storageClass
   const { nodePath = paths[0], nodeAffinityKey: key = 'kubernetes.io/hostname' } = parameters
   if (!paths.includes(nodePath)) return `config doesn't contain path ${nodePath} on node ${node}`
-  const notice = notSimulatedNotice(Object.keys(parameters).filter((one) => /Pattern$/.test(one)))
-  if (notice) pod.log.infoLine(notice)
+  const patterns = Object.keys(parameters).filter((one) => /Pattern$/.test(one))
+  const gap = ignoredOptions(patterns, undefined, 'field')
+  if (gap) pod.log.infoLine(recordComponentGap(pod.env, gap))
   const { metadata } = claim
   const path = `${nodePath}/${name}_${metadata.namespace}_${metadata.name}`.replace('//', '/')
   const sizeBytes = requestedBytes(claim)
@@ -84,7 +88,14 @@ function* provision(pod: ProvisionerPod, { name, claim, storageClass, node }: Vo
 function pathsOn(pod: ProvisionerPod, node: string): readonly unknown[] | string {
   const map = readConfig<{ nodePathMap: unknown }>(pod, 'config.json')?.nodePathMap
   if (!Array.isArray(map) || map.length === 0)
-    return 'Kubarium simulates only a config.json with a nodePathMap'
+    return recordComponentGap(
+      pod.env,
+      refusedGap(
+        'field',
+        'config.json',
+        'Kubarium simulates only a config.json with a nodePathMap',
+      ),
+    )
   const entry = map.find((one) => one?.node === node) ?? map.find((one) => one?.node === otherNodes)
   if (!entry) return `config doesn't contain node ${node}, and no ${otherNodes} available`
   return entry.paths?.[0] ? [...entry.paths] : `no local path available on node ${node}`

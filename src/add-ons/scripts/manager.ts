@@ -5,8 +5,10 @@ import { candidateIdentity, LeaderElection } from '../../client/leader-election'
 import type { ScriptReport } from '../../lab/inspections/scripts'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
 import type { Cause } from '../../sim/causes'
+import { recordComponentGap } from '../../sim/notices'
 import type { Process, ProcessEnv } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
+import { refusedGap } from '../../std/gap'
 import type { PortService } from '../../userland/net/network'
 import { inClusterClient } from '../in-cluster/client'
 import { Caches } from './caches'
@@ -104,9 +106,8 @@ export class Manager implements Process {
     // The container isn't set up until the event that starts its program is over.
     yield* wait(env.clock.sleep(0, 'script.start'))
     if (!this.#registry.add(env.host.process(env.self.process)!, () => this.#report())) {
-      return this.#fail(
-        `Kubarium runs at most ${runningScriptsMax} scripts at once. Scale one down.`,
-      )
+      const notice = `Kubarium runs at most ${runningScriptsMax} scripts at once. Scale one down.`
+      return this.#fail(recordComponentGap(env, refusedGap('program', path, notice)))
     }
     if (error) return this.#fail(error)
     if (!canCompileWebAssembly()) return this.#fail(webAssemblyBlocked)

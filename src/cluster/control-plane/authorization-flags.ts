@@ -2,6 +2,7 @@ import {
   type AuthorizationMode,
   authorizationModes,
 } from '../../control-plane/apiserver/authorization/authorizer'
+import { type Gap, refusedGap } from '../../std/gap'
 import { goQuote } from '../../std/go-text'
 import type { Flags } from './flags'
 
@@ -18,16 +19,25 @@ const modesWithFile = new Map([
  * Parses `--authorization-mode`, or returns kube-apiserver's error. Without the flag, everything is
  * allowed. Upstream's `BuiltInAuthorizationOptions.Validate`.
  */
-export function parseAuthorizationModes(flags: Flags): readonly AuthorizationMode[] | string {
+export function parseAuthorizationModes(flags: Flags): readonly AuthorizationMode[] | string | Gap {
   if (flags.text('authorization-config') !== undefined) {
-    return "Kubarium doesn't simulate --authorization-config; use --authorization-mode"
+    return refusedGap(
+      'option',
+      '--authorization-config',
+      "Kubarium doesn't simulate --authorization-config; use --authorization-mode",
+    )
   }
   const names = flags.list('authorization-mode')
   const modes: AuthorizationMode[] = []
   for (const name of names) {
     const [flag, error] = modesWithFile.get(name) ?? []
     if (flag && flags.text(flag) === undefined) return `authorization-mode ${error}`
-    if (flag) return `Kubarium doesn't simulate the authorization mode ${name}`
+    if (flag)
+      return refusedGap(
+        'option',
+        `--authorization-mode=${name}`,
+        `Kubarium doesn't simulate the authorization mode ${name}`,
+      )
     const mode = authorizationModes.find((known) => known === name)
     if (!mode) return `authorization-mode ${goQuote(name)} is not a valid mode`
     modes.push(mode)

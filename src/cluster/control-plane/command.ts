@@ -1,9 +1,9 @@
-import { notSimulatedNotice } from '../../api/machinery/not-simulated'
+import { ignoredOptions } from '../../api/machinery/not-simulated'
 import type { FileContent, OpenFile } from '../../api/pki/files'
 import type { ProcessProgramFactory } from '../../node/runtime/component'
 import type { ContainerConfig, Mount } from '../../node/runtime/cri'
 import type { LazyModule } from '../../sim/lazy-module'
-import { reportNotice } from '../../sim/notices'
+import { recordComponentGap, reportNotice } from '../../sim/notices'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
 import { type Micros, millis } from '../../sim/time'
 import { textOf } from '../../std/bytes'
@@ -84,7 +84,7 @@ function withFeatureGates(name: string, flags: Flags, program: ProcessFactory): 
   const changed = changedGates(entries)
   if (typeof changed === 'string') return failingProcess(commandFailed(changed))
   return (env) => {
-    reportNotice(env, notSimulatedNotice(changed, 'feature gate'))
+    reportNotice(env, ignoredOptions(changed, 'feature gate'))
     return program(env)
   }
 }
@@ -107,11 +107,13 @@ export function failingProcess({
   output,
   exitCode,
   error,
+  gap,
   after = defaultExitDelay,
 }: StartupFailure): ProcessFactory {
   return (env) => ({
     start: () => {
       const end = () => {
+        if (gap) recordComponentGap(env, gap)
         env.note('program.output', output)
         if (error) env.causes.decide({ saw: `couldn't start (${error.split('\n')[0]})` })
         env.exit(exitCode)

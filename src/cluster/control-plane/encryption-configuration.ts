@@ -3,6 +3,7 @@
 import type { KeyId } from '../../api/machinery/encryption-at-rest'
 import { type EncryptionRule, identity } from '../../control-plane/apiserver/storage/transformers'
 import { decodedLength, invalidBase64Offset } from '../../std/base64'
+import { type Gap, ProgramError, refusedGap } from '../../std/gap'
 import { fnv1a32 } from '../../std/hash'
 import { parseYaml } from '../../std/yaml-text'
 
@@ -15,7 +16,7 @@ const secretLengths = new Map([
   ['secretbox', [32]],
 ])
 
-class InvalidConfiguration extends Error {}
+class InvalidConfiguration extends ProgramError {}
 
 /** Returns a field that must be a list with at least one item. */
 function requireList(parent: unknown, name: string, path: string): readonly unknown[] {
@@ -52,7 +53,10 @@ function parseProvider(entry: unknown, path: string): readonly KeyId[] {
     )
   }
   if (name === identity) return [identity]
-  if (name === 'kms') throw new InvalidConfiguration("Kubarium doesn't simulate the provider kms")
+  if (name === 'kms')
+    throw new InvalidConfiguration(
+      refusedGap('field', name, "Kubarium doesn't simulate the provider kms"),
+    )
   if (!secretLengths.has(name)) {
     throw invalid(
       'provider does not contain any of the expected providers: KMS, AESGCM, AESCBC, Secretbox, Identity',
@@ -94,11 +98,12 @@ function parseRules(path: string, text: string | undefined): readonly Encryption
 export function parseEncryptionConfiguration(
   path: string,
   text: string | undefined,
-): readonly EncryptionRule[] | string {
+): readonly EncryptionRule[] | string | Gap {
   try {
     return parseRules(path, text)
   } catch (error) {
-    if (error instanceof InvalidConfiguration) return `error while parsing file: ${error.message}`
-    throw error
+    if (!(error instanceof InvalidConfiguration)) throw error
+    const notice = `error while parsing file: ${error.message}`
+    return error.gap ? { ...error.gap, notice } : notice
   }
 }

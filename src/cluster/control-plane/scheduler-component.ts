@@ -1,6 +1,6 @@
 // Creates kube-scheduler from its flags and its configuration file.
 
-import { notSimulatedNotice } from '../../api/machinery/not-simulated'
+import { ignoredOptions } from '../../api/machinery/not-simulated'
 import type { OpenFile } from '../../api/pki/files'
 import { healthPorts } from '../../client/healthz'
 import type { LoadedConfiguration } from '../../control-plane/scheduler/configuration/configuration'
@@ -81,8 +81,8 @@ function createScheduler(
   const limit = { qps: qps || defaults.qps, burst: burst || defaults.burst }
   const hostname = pod?.hostNetwork ? undefined : pod?.hostname
   return (env) => {
-    const notice = notSimulatedNotice(unsimulated, 'field')
-    reportNotice(env, notice, `W configfile.go:59] ${notice}`)
+    const gap = ignoredOptions(unsimulated, 'field', 'field')
+    reportNotice(env, gap, (notice) => `W configfile.go:59] ${notice}`)
     return kubeScheduler({ ...settings, ...config, hostname, clientLimit: limit })(env)
   }
 }

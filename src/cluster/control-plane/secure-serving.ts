@@ -1,4 +1,5 @@
 // The HTTPS port of a control plane component: upstream's `SecureServingOptions`.
+
 import { addFields } from '../../api/kinds/copy-on-write'
 import { requestInfo } from '../../api/machinery/request-info'
 import { subjectFor } from '../../api/pki/name'
@@ -11,7 +12,9 @@ import { anonymousUser } from '../../client/request'
 import { isLoopbackHost } from '../../node/network/request-trace'
 import { listenHttp, usesHostNetwork } from '../../node/runtime/component'
 import type { Service } from '../../sim/network'
+import { recordComponentGap } from '../../sim/notices'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
+import { refusedGap } from '../../std/gap'
 import type { HttpRequest, HttpResponse } from '../../userland/net/network'
 import { failingProcess } from './command'
 import type { Flags } from './flags'
@@ -86,7 +89,7 @@ function createHealthHandler(env: ProcessEnv): (request: HttpRequest) => HttpRes
     if (request.tls === undefined) return httpsRequired
     certificate ??= selfSignedCertificate(subjectFor('localhost'), ['localhost', '127.0.0.1'])
     const { path, query = {} } = toApiRequest(request)
-    if (!publicPaths.includes(path)) return { ...refuse(request, path), certificate }
+    if (!publicPaths.includes(path)) return { ...refuse(env, request, path), certificate }
     const checks = checksAt(path)
     const response = (checks && healthResponse(path, query, checks)) ?? pageNotFound
     return addFields(response, { certificate, isStillHealthy: () => true })
@@ -99,9 +102,18 @@ function hasSeenLeader({ host, self }: ProcessEnv): boolean {
   return Boolean(election?.leading || election?.holder)
 }
 
-function refuse({ method, headers, clientCertificate }: HttpRequest, path: string): HttpResponse {
+function refuse(
+  env: ProcessEnv,
+  { method, headers, clientCertificate }: HttpRequest,
+  path: string,
+): HttpResponse {
   if (headers.authorization || clientCertificate) {
-    return { status: 501, body: 'Kubarium simulates only the health checks on this port.\n' }
+    const gap = refusedGap(
+      'operand',
+      path,
+      'Kubarium simulates only the health checks on this port.',
+    )
+    return { status: 501, body: `${recordComponentGap(env, gap)}\n` }
   }
   const body = accessDeniedStatus(anonymousUser, requestInfo(method, path, {}), '')
   return toHttpResponse({ status: 403, body }, { path })

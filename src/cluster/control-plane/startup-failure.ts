@@ -1,4 +1,5 @@
 import type { Micros } from '../../sim/time'
+import type { Gap } from '../../std/gap'
 import { goQuote } from '../../std/go-text'
 
 /** Describes how a cluster component fails at startup. */
@@ -8,6 +9,8 @@ export interface StartupFailure {
   readonly exitCode: number
   /** The error, for captions and stories. */
   readonly error?: string
+  /** Undefined if the real component would fail too. */
+  readonly gap?: Gap
   /** How long the component runs before it exits. Undefined for the default of 200 ms. */
   readonly after?: Micros
 }
@@ -16,11 +19,10 @@ export interface StartupFailure {
 const exitFatal = 255
 
 /** The generic failure of a Kubernetes component whose flags were parsed successfully. */
-export const commandFailed = (error: string): StartupFailure => ({
-  output: `E run.go:72] "command failed" err=${goQuote(error)}`,
-  exitCode: 1,
-  error,
-})
+export const commandFailed = (error: string | Gap): StartupFailure =>
+  typeof error === 'string'
+    ? { output: `E run.go:72] "command failed" err=${goQuote(error)}`, exitCode: 1, error }
+    : { ...commandFailed(error.notice), gap: error }
 
 /** The failure of an API server that can't reach any etcd member. */
 export const etcdUnreachable = (reason: string): StartupFailure => ({

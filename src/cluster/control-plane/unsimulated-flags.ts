@@ -1,5 +1,5 @@
 // Finds and reports the flags of a component that have no effect.
-import { notSimulatedNotice, optionEntries, optionNames } from '../../api/machinery/not-simulated'
+import { ignoredOptions, optionEntries, optionNames } from '../../api/machinery/not-simulated'
 import { reportNotice } from '../../sim/notices'
 import type { ProcessEnv } from '../../sim/process'
 import { unsimulatedControllers } from './controller-flags'
@@ -59,7 +59,7 @@ function changedApis(flags: Flags): readonly string[] {
 /** Call this after the component has read its flags. */
 export function reportUnsimulatedFlags(env: ProcessEnv, program: string, flags: Flags): void {
   const removed = optionNames(assumedFlags[program]).filter((name) => !flags.text(name))
-  const msg = notSimulatedNotice([
+  const gap = ignoredOptions([
     ...unsimulatedFlags(program, flags, env.self),
     ...(program === 'kube-controller-manager' ? unsimulatedControllers(flags) : []),
     ...(flags.list('service-account-issuer').length > 1
@@ -67,5 +67,9 @@ export function reportUnsimulatedFlags(env: ProcessEnv, program: string, flags: 
       : []),
     ...removed.map((name) => `the removal of --${name}`),
   ])
-  reportNotice(env, msg, program === 'etcd' ? JSON.stringify({ level: 'warn', msg }) : undefined)
+  reportNotice(
+    env,
+    gap,
+    program === 'etcd' ? (msg) => JSON.stringify({ level: 'warn', msg }) : undefined,
+  )
 }

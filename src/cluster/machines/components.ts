@@ -167,7 +167,8 @@ function apiserver(
     const error = validateAdmissionFlags(flags)
     if (error !== undefined) return commandFailed(error)
     const authorizationModes = parseAuthorizationModes(flags)
-    if (typeof authorizationModes === 'string') return commandFailed(authorizationModes)
+    if (typeof authorizationModes === 'string' || 'notice' in authorizationModes)
+      return commandFailed(authorizationModes)
     const authentication = loadAuthenticationOptions(flags, open)
     if (typeof authentication === 'string') return commandFailed(authentication)
     const etcdEndpoints = parseEtcdServers(flags.text('etcd-servers') ?? etcdServers(spec, master))
@@ -178,7 +179,8 @@ function apiserver(
     if (typeof etcdTls === 'string') return etcdUnreachable(etcdTls)
     const path = flags.text('encryption-provider-config')
     const encryption = path ? parseEncryptionConfiguration(path, read(path)) : undefined
-    if (typeof encryption === 'string') return commandFailed(encryption)
+    if (typeof encryption === 'string' || (encryption && 'notice' in encryption))
+      return commandFailed(encryption)
     const options: ApiServerOptions = {
       encryption,
       etcdEndpoints,

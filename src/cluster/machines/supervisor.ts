@@ -1,4 +1,4 @@
-import { notSimulatedNotice } from '../../api/machinery/not-simulated'
+import { ignoredOptions } from '../../api/machinery/not-simulated'
 import {
   describeExit,
   Journal,
@@ -18,6 +18,7 @@ import {
 } from '../../cli/login/unit-files'
 import { formatComponentLine } from '../../node/runtime/component-log'
 import { machinePids } from '../../node/runtime/resources/machine-pids'
+import { recordComponentGap } from '../../sim/notices'
 import type {
   NoteListener,
   Process,
@@ -163,8 +164,9 @@ class Supervisor implements Process, Systemd {
     const args = expandCommand(service, files)
     const isIgnored = !dropIn && args.join(' ') !== command
     const settings = service.unsimulated.map((setting) => `${setting}=`)
-    const notice = notSimulatedNotice(isIgnored ? [...settings, 'a changed ExecStart='] : settings)
-    if (notice) this.#log(record, `${name}.service: ${notice}`)
+    if (isIgnored) settings.push('a changed ExecStart=')
+    const gap = ignoredOptions(settings, undefined, 'field')
+    if (gap) this.#log(record, `${name}.service: ${recordComponentGap(this.#env, gap)}`)
     return isIgnored ? installed : args
   }
 

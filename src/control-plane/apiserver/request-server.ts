@@ -19,7 +19,9 @@ import { needsRun, needsRunStatus } from '../../client/needs-run'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import { mayWriteExpression, streamKind, type WireRequest } from '../../client/wire'
 import type { Peer, Service, StreamEnd } from '../../sim/network'
+import { recordComponentGap } from '../../sim/notices'
 import { type Task, wait } from '../../sim/task'
+import { refusedGap } from '../../std/gap'
 import type { RemoteHandler } from './aggregation/aggregator'
 import type { AuditedRequest } from './audit/auditor'
 import { identifyUser } from './authentication/filter'
@@ -42,9 +44,9 @@ import { addressOf } from './resources'
 import { notFoundResponse, rootPaths } from './root-paths'
 import type { ServerBackend } from './server-backend'
 
-const remoteWatchStatus = failure(
-  405,
-  'MethodNotAllowed',
+const remoteWatchGap = refusedGap(
+  'option',
+  '--watch',
   "Kubarium doesn't simulate watches of an aggregated API server: list the objects instead",
 )
 
@@ -212,8 +214,11 @@ export class RequestServer implements Service {
       if (isForbidden(routed)) routed = yield* this.#routeWhenFresh(wire, trace)
       if (stream.open) this.#observe(stream, { wire, routed, trace })
       if ('response' in routed) response = routed.response
-      else if (routed.remote) response = errorResponse(remoteWatchStatus)
-      else if (isForResource(routed) && isFollowLogRequest(routed)) {
+      else if (routed.remote) {
+        // A replay doesn't repeat the mirror's requests.
+        if (!backend.isMirror) recordComponentGap(backend.env, remoteWatchGap)
+        response = errorResponse(failure(405, 'MethodNotAllowed', remoteWatchGap.notice))
+      } else if (isForResource(routed) && isFollowLogRequest(routed)) {
         yield* followPodLog(this.#backend, routed, stream)
       } else if (isForResource(routed) && isConnectRequest(routed)) {
         const logged = trace && log?.begin(wire, trace, { backend, startedAt })

@@ -3,9 +3,11 @@ import type { Cel } from '../../api/cel/cel'
 import { admissionChain, type PluginOverrides } from '../../api/kinds/admission/all-plugins'
 import type { Certificate } from '../../api/pki/certificate'
 import { apiServerPort, type WireRequest } from '../../client/wire'
+import { recordComponentGap } from '../../sim/notices'
 import type { Process, ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
 import { type Micros, millis, minutes, seconds } from '../../sim/time'
+import type { Gap } from '../../std/gap'
 import { type ClientTls, EtcdClient } from '../etcd/client'
 import type { Aggregator } from './aggregation/aggregator'
 import type { Auditor } from './audit/auditor'
@@ -193,6 +195,10 @@ export class ApiServer implements Process {
 
   get #port(): number {
     return this.#options.port ?? apiServerPort
+  }
+
+  recordGap(gap: Gap): string {
+    return recordComponentGap(this.#env, gap)
   }
 
   start(): void {

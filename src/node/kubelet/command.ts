@@ -1,7 +1,7 @@
 // The start of the kubelet from the files on its machine: `NewKubeletCommand` in cmd/kubelet/app,
 // and `LoadClientConfig` in pkg/kubelet/certificate/bootstrap.
 
-import { notSimulatedNotice } from '../../api/machinery/not-simulated'
+import { ignoredOptions } from '../../api/machinery/not-simulated'
 import { mustQuantity, quantityValue } from '../../api/machinery/quantity'
 import { formatTime } from '../../api/machinery/time'
 import { type FileContent, loadCertificates, type OpenFile } from '../../api/pki/files'
@@ -13,8 +13,9 @@ import {
   servingKeyPath,
 } from '../../api/pki/kubelet-files'
 import { mergeCauses, unknownCause } from '../../sim/causes'
-import { reportNotice } from '../../sim/notices'
+import { recordComponentGap, reportNotice } from '../../sim/notices'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
+import { refusedGap } from '../../std/gap'
 import { goQuote } from '../../std/go-text'
 import { lazyReader } from '../../userland/files/lazy-file'
 import { machineFilesIfUsed } from '../../userland/files/machine-files'
@@ -102,7 +103,7 @@ export function kubeletCommand(
       return fail(swapError, 'found that swap is on', swapon)
     }
     if (swapBytes > 0 && memorySwap.swapBehavior === 'LimitedSwap')
-      reportNotice(env, notSimulatedNotice(['LimitedSwap']))
+      reportNotice(env, ignoredOptions(['LimitedSwap'], undefined, 'field'))
     const { cloudProvider } = commandLine
     const labels = { ...options.labels, ...commandLine.labels }
     const servingFile = open(servingKeyPath) && open(servingCertificatePath)
@@ -172,7 +173,7 @@ function loadConfiguration(
     const error = goQuote(`strict decoding error: ${fields}`)
     env.note('program.output', `I codec.go:100] "${message}" err=${error}`)
   }
-  reportNotice(env, notSimulatedNotice([...unsimulated, ...parsed.unsimulated]))
+  reportNotice(env, ignoredOptions([...unsimulated, ...parsed.unsimulated]))
   const configuration = override(parsed.configuration)
   const error = validateConfiguration(configuration)
   return error === undefined
@@ -186,7 +187,15 @@ function loadClientConfig(
   open: OpenFile,
   { kubeconfigPath: path, bootstrapPath }: CommandLine,
 ): KubeconfigFields | string {
-  if (!path) return "Kubarium doesn't simulate the standalone mode; set --kubeconfig"
+  if (!path)
+    return recordComponentGap(
+      env,
+      refusedGap(
+        'option',
+        'a kubelet without --kubeconfig',
+        "Kubarium doesn't simulate the standalone mode; set --kubeconfig",
+      ),
+    )
   const logError = (message: string) =>
     env.note('program.output', `E bootstrap.go:266] "Unhandled Error" err=${goQuote(message)}`)
   if (open(path) !== undefined) {

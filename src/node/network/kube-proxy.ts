@@ -1,7 +1,7 @@
 import type { Node, Service } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import { owningServiceKey } from '../../api/machinery/endpoint-slice'
-import { notSimulatedNotice } from '../../api/machinery/not-simulated'
+import { ignoredOptions } from '../../api/machinery/not-simulated'
 import { initialVersion } from '../../api/machinery/releases'
 import { keyOf, splitKey } from '../../api/object'
 import { ENDPOINTSLICES, NODES, SERVICES } from '../../api/resources'
@@ -97,8 +97,8 @@ export class KubeProxy implements Process {
     this.#startedAt = this.#env.clock.monotonic()
     const { mode, unsimulated = [] } = this.#settings
     const log = (text: string) => this.#env.note('program.output', text)
-    const notice = notSimulatedNotice(unsimulated, 'configuration field')
-    reportNotice(this.#env, notice, `W options.go:480] ${notice}`)
+    const gap = ignoredOptions(unsimulated, 'configuration field', 'field')
+    reportNotice(this.#env, gap, (notice) => `W options.go:480] ${notice}`)
     log(`I server_linux.go:194] "Using ${mode} Proxier"`)
     const linux = linuxKernel(this.#env)
     for (const name of ['nf_tables', 'nf_nat']) linux.loadModule(name)

@@ -1,5 +1,5 @@
 import type { ConfigMap, Service } from '../../../api/generated/core-v1'
-import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
+import { ignoredOptions } from '../../../api/machinery/not-simulated'
 import { keyOf } from '../../../api/object'
 import { CONFIGMAPS, SERVICES } from '../../../api/resources'
 import { ApiClient } from '../../../client/api-client'
@@ -8,6 +8,7 @@ import { InformerSet } from '../../../client/informer'
 import type { Reflector } from '../../../client/reflector'
 import { ignoreNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import { recordComponentGap } from '../../../sim/notices'
 import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { goQuote } from '../../../std/go-text'
@@ -89,8 +90,8 @@ class MetallbController implements Process {
       report('error', config)
       return
     }
-    const notice = notSimulatedNotice(config.unsimulated, 'field')
-    if (notice) report('warn', notice)
+    const gap = ignoredOptions(config.unsimulated, 'field', 'field')
+    if (gap) report('warn', recordComponentGap(this.#env, gap))
     this.#pools = config.pools
     for (const service of this.#services.values()) {
       if (wantsBalancer(service)) this.#queue.add(keyOf(service))

@@ -1,8 +1,10 @@
 // Attaches routes to Gateway listeners by the rules of the Gateway API, and computes the routes'
 // conditions.
+
 import type { Gateway, HTTPBackendRef, ParentReference } from '../../../api/generated/gateway-v1'
 import { selectorMatches } from '../../../api/machinery/selectors'
 import { keyOf } from '../../../api/object'
+import { type Gap, refusedGap } from '../../../std/gap'
 import { type ValidatedListener, validateListeners } from './listeners'
 import {
   type GatewaySnapshot,
@@ -144,12 +146,9 @@ export function hostnameCovers(pattern: string, host: string): boolean {
  */
 function resolvedRefs(route: Route, snapshot: GatewaySnapshot): Verdict {
   const backends = route.rules.flatMap(({ backendRefs = [] }) => backendRefs)
-  const filters = [...route.rules, ...backends].flatMap((owner) => owner.filters ?? [])
-  const extension = filters.find(({ extensionRef }) => extensionRef)?.extensionRef
-  if (extension) {
-    const message = `Kubarium doesn't simulate filters of the kind ${extension.kind}`
-    return verdict('ResolvedRefs', false, 'InvalidKind', message)
-  }
+  const gap = extensionGap(route)
+  if (gap) return verdict('ResolvedRefs', false, 'InvalidKind', gap.notice)
+  const filters = filtersOf(route)
   const refs = [
     ...backends,
     ...filters.flatMap(({ requestMirror }) => requestMirror?.backendRef ?? []),
@@ -185,4 +184,16 @@ export function validateBackendRef(
   if (!service) return reject('BackendNotFound', `Service ${key} does not exist`)
   const hasPort = service.spec?.ports?.some((servicePort) => servicePort.port === port)
   return hasPort ? undefined : reject('BackendNotFound', `Service ${key} has no port ${port}`)
+}
+
+const filtersOf = ({ rules }: Route) =>
+  [...rules, ...rules.flatMap(({ backendRefs = [] }) => backendRefs)].flatMap(
+    (owner) => owner.filters ?? [],
+  )
+
+/** Returns the gap for a route's first `ExtensionRef` filter. Undefined if it has none. */
+export function extensionGap(route: Route): Gap | undefined {
+  const kind = filtersOf(route).find(({ extensionRef }) => extensionRef)?.extensionRef?.kind
+  if (kind === undefined) return undefined
+  return refusedGap('field', kind, `Kubarium doesn't simulate filters of the kind ${kind}`)
 }

@@ -24,6 +24,7 @@ import type { Reflector } from '../../../client/reflector'
 import type { Result } from '../../../client/request'
 import { isRefused } from '../../../client/result'
 import type { PodProgramContext } from '../../../node/runtime/pod-program'
+import { recordComponentGap } from '../../../sim/notices'
 import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
@@ -33,7 +34,7 @@ import { GoFlags } from '../../../userland/images/servers/go'
 import { klogTime } from '../../../userland/images/servers/times'
 import { inClusterClient } from '../../in-cluster/client'
 import { ReferencedObjects } from '../referenced-objects'
-import { planOf, type ServedGateway } from './attach'
+import { extensionGap, planOf, type ServedGateway } from './attach'
 import { ancestorsOf, resolvePolicies } from './backend-tls'
 import {
   addressFor,
@@ -56,7 +57,7 @@ import {
   policyWithStatus,
   routeWithStatus,
 } from './status'
-import { fieldNotice, flagNotice } from './support'
+import { fieldGap, flagGap } from './support'
 
 const version = 'v1.0.0'
 const syncDelay: Micros = millis(100)
@@ -138,8 +139,8 @@ class GatewayController implements Process {
 
   start(): void {
     this.#log(`Starting gateway-controller ${version}`)
-    const notice = flagNotice(this.#context.args)
-    if (notice) this.#log(notice, 'W')
+    const gap = flagGap(this.#context.args)
+    if (gap) this.#log(recordComponentGap(this.#env, gap), 'W')
     this.#env.spawn(this.#run())
   }
 
@@ -276,7 +277,10 @@ class GatewayController implements Process {
     for (const route of snapshot.routes) {
       const next = routeWithStatus(route, plan.parents.get(route) ?? [], statusContext)
       const ref = (route.kind === 'HTTPRoute' ? HTTPROUTES : GRPCROUTES) as ResourceRef
-      if (next) results.push(yield* this.#client.updateStatus(ref, next))
+      if (!next) continue
+      const gap = extensionGap(route)
+      if (gap) recordComponentGap(this.#env, gap)
+      results.push(yield* this.#client.updateStatus(ref, next))
     }
     for (const tls of snapshot.backendTls) {
       const next = policyWithStatus(tls, ancestorsOf(tls, plan, snapshot), statusContext)
@@ -292,10 +296,10 @@ class GatewayController implements Process {
     const status =
       object.status && 'ancestors' in object.status ? object.status.ancestors[0] : object.status
     const observed = status?.conditions?.[0]?.observedGeneration
-    const notice = observed === object.metadata.generation ? undefined : fieldNotice(kind, object)
-    if (!notice) return
-    this.#log(`${kind} ${keyOf(object)}: ${notice}`, 'W')
-    this.#events.event(object, 'Warning', 'NotSimulated', notice)
+    const gap = observed === object.metadata.generation ? undefined : fieldGap(kind, object)
+    if (!gap) return
+    this.#log(`${kind} ${keyOf(object)}: ${gap.notice}`, 'W')
+    this.#events.reportGap(object, gap)
   }
 
   /**

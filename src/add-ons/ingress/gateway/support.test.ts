@@ -3,7 +3,7 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import type { Gateway } from '../../../api/generated/gateway-v1'
 import { sourceFilesAt } from '../../../testing/rules/option-reads'
-import { fieldNotice, flagNotice, unsimulatedFields } from './support'
+import { fieldGap, flagGap, unsimulatedFields } from './support'
 
 interface Schema {
   readonly $ref?: string
@@ -48,7 +48,7 @@ it.each([
 })
 
 it('has a notice for the fields that a Gateway sets', () => {
-  const noticeFor = (spec: object) => fieldNotice('Gateway', { spec } as Gateway)
+  const noticeFor = (spec: object) => fieldGap('Gateway', { spec } as Gateway)?.notice
   expect(noticeFor({ listeners: [{ tls: {} }, {}] })).toBeUndefined()
   expect(noticeFor({ listeners: [{}, { tls: { options: {} } }], tls: { frontend: {} } })).toBe(
     "Kubarium doesn't simulate spec.listeners[].tls.options and spec.tls.frontend, so they have no effect",
@@ -56,6 +56,6 @@ it('has a notice for the fields that a Gateway sets', () => {
 })
 
 it('has a notice for every flag except the address pool', () => {
-  expect(flagNotice(['--address-pool=10.0.0.0/28'])).toBeUndefined()
-  expect(flagNotice(['--address-pool', '10.0.0.0/28', '-v=4'])).toContain('simulate -v, so')
+  expect(flagGap(['--address-pool=10.0.0.0/28'])).toBeUndefined()
+  expect(flagGap(['--address-pool', '10.0.0.0/28', '-v=4'])?.notice).toContain('simulate -v, so')
 })

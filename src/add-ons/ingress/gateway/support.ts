@@ -1,6 +1,8 @@
 // The flags, and the fields of the Gateway API, that the controller accepts but doesn't simulate.
+
 import type { BackendTLSPolicy, Gateway, GatewayClass } from '../../../api/generated/gateway-v1'
-import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
+import { ignoredOptions } from '../../../api/machinery/not-simulated'
+import type { Gap } from '../../../std/gap'
 import { unsimulatedGoFlags } from '../../../userland/images/servers/go'
 
 /** The paths of the unsimulated fields, by kind. `name[]` stands for every item of a list. */
@@ -18,9 +20,9 @@ export const unsimulatedFields: { readonly [kind: string]: readonly string[] } =
 
 const simulatedFlags = ['address-pool']
 
-/** Returns the notice for the controller's unsimulated flags. Undefined if there are none. */
-export const flagNotice = (args: readonly string[]): string | undefined =>
-  notSimulatedNotice(unsimulatedGoFlags(args, simulatedFlags))
+/** Returns the gap for the controller's unsimulated flags. Undefined if there are none. */
+export const flagGap = (args: readonly string[]): Gap | undefined =>
+  ignoredOptions(unsimulatedGoFlags(args, simulatedFlags))
 
 function isSet(value: unknown, [field, ...rest]: readonly string[]): boolean {
   if (field === undefined || value === undefined) return value !== undefined
@@ -28,12 +30,16 @@ function isSet(value: unknown, [field, ...rest]: readonly string[]): boolean {
   return [child].flat().some((item) => isSet(item, rest))
 }
 
-/** Returns the notice for an object's unsimulated fields. Undefined if it sets none. */
-export function fieldNotice(
+/** Returns the gap for an object's unsimulated fields. Undefined if it sets none. */
+export function fieldGap(
   kind: string,
   object: Gateway | GatewayClass | BackendTLSPolicy,
-): string | undefined {
+): Gap | undefined {
   const paths = (unsimulatedFields[kind] ?? []).filter((path) => isSet(object, path.split('.')))
   const hasMoreAddresses = 'listeners' in object.spec && (object.spec.addresses?.length ?? 0) > 1
-  return notSimulatedNotice([...paths, ...(hasMoreAddresses ? ['a second address'] : [])])
+  return ignoredOptions(
+    [...paths, ...(hasMoreAddresses ? ['a second address'] : [])],
+    undefined,
+    'field',
+  )
 }

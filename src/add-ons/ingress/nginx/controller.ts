@@ -10,6 +10,7 @@ import { InformerSet } from '../../../client/informer'
 import { LeaderElection } from '../../../client/leader-election'
 import type { Reflector } from '../../../client/reflector'
 import type { PodProgramContext } from '../../../node/runtime/pod-program'
+import { recordComponentGap } from '../../../sim/notices'
 import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
@@ -31,7 +32,7 @@ import { findIgnoredIngress } from './ignored-ingress'
 import { Nginx } from './nginx'
 import type { BasicAuth } from './settings'
 import { publishAddresses, runningAddresses, type StatusDeps } from './status'
-import { annotationNotice, configMapNotice, flagNotice } from './support'
+import { annotationGap, configMapGap, flagGap } from './support'
 import { configWarnings } from './warnings'
 import { handleAdmissionReview } from './webhook'
 
@@ -155,8 +156,8 @@ class IngressNginx implements Process {
       this.#env.exit(0)
       return
     }
-    const notice = flagNotice(this.#flags.names)
-    if (notice) this.#log('W', noticeSource, notice)
+    const gap = flagGap(this.#flags.names)
+    if (gap) this.#log('W', noticeSource, recordComponentGap(this.#env, gap))
     this.#env.spawn(this.#run())
   }
 
@@ -241,8 +242,8 @@ class IngressNginx implements Process {
     })
     const enqueueSync = () => this.#enqueueSync()
     const onConfigMap = ({ data = {} }: ConfigMap) => {
-      const notice = configMapNotice(data)
-      if (notice) this.#log('W', noticeSource, notice)
+      const gap = configMapGap(data)
+      if (gap) this.#log('W', noticeSource, recordComponentGap(this.#env, gap))
       enqueueSync()
     }
     this.#configMap?.addHandler({
@@ -306,16 +307,16 @@ class IngressNginx implements Process {
       const message = `Error parsing annotations: ${denial}`
       this.#events.event(ingress, 'Warning', 'AnnotationParsingFailed', message)
     }
-    const notice = annotationNotice(ingress.metadata.annotations ?? {})
-    if (!notice) return
-    this.#log('W', noticeSource, `ingress ${key}: ${notice}`)
+    const gap = annotationGap(ingress.metadata.annotations ?? {})
+    if (!gap) return
+    this.#log('W', noticeSource, `ingress ${key}: ${gap.notice}`)
     if (!this.#election || this.#leaderSince !== undefined) this.#recordNotice(ingress)
   }
 
   /** Records the event for unsimulated annotations. Only the leader does, so that it appears once. */
   #recordNotice(ingress: Ingress): void {
-    const notice = annotationNotice(ingress.metadata.annotations ?? {})
-    if (notice) this.#events.event(ingress, 'Warning', 'NotSimulated', notice)
+    const gap = annotationGap(ingress.metadata.annotations ?? {})
+    if (gap) this.#events.reportGap(ingress, gap)
   }
 
   #drop(key: string): void {

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import { unreadOptions } from '../../../testing/rules/option-reads'
 import {
-  annotationNotice,
+  annotationGap,
   annotationPrefix,
   annotationSupport,
-  configMapNotice,
+  configMapGap,
   configMapSupport,
-  flagNotice,
+  flagGap,
   flagSupport,
 } from './support'
 
@@ -23,16 +23,16 @@ it.each([
   // ingress-nginx ignores a misspelled annotation too.
   ['rewrite-taget', '/', undefined],
 ])('has a notice for the annotation %s: %s only if it ignores it', (name, value, notice) => {
-  expect(annotationNotice({ [annotationPrefix + name]: value })).toEqual(
+  expect(annotationGap({ [annotationPrefix + name]: value })?.notice).toEqual(
     notice && expect.stringContaining(notice),
   )
 })
 
 it('has a notice for the ConfigMap keys and flags that it ignores', () => {
-  expect(configMapNotice({ 'use-gzip': 'true', 'ssl-redirect': 'false', typo: '' })).toBe(
+  expect(configMapGap({ 'use-gzip': 'true', 'ssl-redirect': 'false', typo: '' })?.notice).toBe(
     "Kubarium doesn't simulate the ConfigMap key use-gzip, so it has no effect",
   )
-  expect(flagNotice(['enable-ssl-passthrough', 'watch-namespace'])).toBe(
+  expect(flagGap(['enable-ssl-passthrough', 'watch-namespace'])?.notice).toBe(
     "Kubarium doesn't simulate --enable-ssl-passthrough, so it has no effect",
   )
 })

@@ -1,11 +1,13 @@
 // Which annotations, ConfigMap keys and flags of ingress-nginx are simulated. The others that it
 // knows get a notice. A name that it doesn't know gets none, because it has no effect there either.
+
 import {
-  notSimulatedNotice,
+  ignoredOptions,
   type OptionSupport,
   optionNames,
   unsimulatedOptions,
 } from '../../../api/machinery/not-simulated'
+import type { Gap } from '../../../std/gap'
 
 type StringMap = { readonly [name: string]: string }
 
@@ -125,8 +127,8 @@ const unsimulatedValues: readonly (readonly [name: string, value: RegExp])[] = [
   ['backend-protocol', /^FCGI$/i],
 ]
 
-/** Returns the notice for the annotations of an Ingress. Undefined if all have their effect. */
-export function annotationNotice(annotations: StringMap): string | undefined {
+/** Returns the gap for the annotations of an Ingress. Undefined if all have their effect. */
+export function annotationGap(annotations: StringMap): Gap | undefined {
   const names = optionNames(otherAnnotations).filter(
     (name) => annotationPrefix + name in annotations,
   )
@@ -134,16 +136,16 @@ export function annotationNotice(annotations: StringMap): string | undefined {
     const value = annotations[annotationPrefix + name] ?? ''
     return pattern.test(value) ? `${name}=${value}` : []
   })
-  return notSimulatedNotice([...names, ...values], 'annotation')
+  return ignoredOptions([...names, ...values], 'annotation', 'field')
 }
 
-/** Returns the notice for the controller's ConfigMap. Undefined if all keys have their effect. */
-export function configMapNotice(data: StringMap): string | undefined {
+/** Returns the gap for the controller's ConfigMap. Undefined if all keys have their effect. */
+export function configMapGap(data: StringMap): Gap | undefined {
   const names = Object.keys(data).filter((name) => optionNames(otherConfigMapKeys).includes(name))
-  return notSimulatedNotice(names, 'ConfigMap key')
+  return ignoredOptions(names, 'ConfigMap key', 'field')
 }
 
-/** Returns the notice for the controller's flags. Undefined if all have their effect. */
-export function flagNotice(names: Iterable<string>): string | undefined {
-  return notSimulatedNotice(unsimulatedOptions(names, flagSupport).map((name) => `--${name}`))
+/** Returns the gap for the controller's flags. Undefined if all have their effect. */
+export function flagGap(names: Iterable<string>): Gap | undefined {
+  return ignoredOptions(unsimulatedOptions(names, flagSupport).map((name) => `--${name}`))
 }

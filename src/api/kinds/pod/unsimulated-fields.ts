@@ -1,4 +1,5 @@
 // Finds the unsimulated fields that an object sets, for the editor, kubectl and the kubelet.
+import { type Gap, ignoredGap } from '../../../std/gap'
 import { podFieldSupport, type UnsimulatedFields } from './field-support'
 
 type Steps = readonly (string | number)[]
@@ -73,5 +74,9 @@ export function fieldText(path: Steps): string {
     .join('')
 }
 
-export const fieldNotice = ({ path, sentence }: FoundField): string =>
-  `Kubarium doesn't simulate ${fieldText(path)}. ${sentence}`
+export function fieldGap({ path, sentence }: FoundField): Gap {
+  const name = fieldText(path)
+  return ignoredGap('field', name, `Kubarium doesn't simulate ${name}. ${sentence}`)
+}
+
+export const fieldNotice = (field: FoundField): string => fieldGap(field).notice

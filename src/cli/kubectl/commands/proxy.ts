@@ -7,6 +7,7 @@ import {
   toHttpResponse,
 } from '../../../client/http-conversion'
 import { Future, wait } from '../../../sim/task'
+import type { GapRecorder } from '../../../std/gap'
 import type { Flags } from '../../../std/pflag/flags'
 import { compileGoRegexp } from '../../../std/regex/go-regexp'
 import { type HttpRequest, type HttpResponse, relayedTrace } from '../../../userland/net/network'
@@ -27,7 +28,7 @@ export const proxy: Command = {
     const { server } = call.client
     const isListening = env.listen(port, {
       name: 'kubectl',
-      http: (request) => (accepts(request) ? forwardRequest(server, request) : forbidden),
+      http: (request) => (accepts(request) ? forwardRequest(server, request, env) : forbidden),
     })
     if (!isListening) {
       throw new CliFailure(`listen tcp 127.0.0.1:${port}: bind: address already in use`)
@@ -66,10 +67,14 @@ function matcherOf(flags: Flags, name: string): (text: string) => boolean {
  * Forwards a local HTTP request to the API server with kubectl's credentials. A connection error
  * becomes a 502 response.
  */
-function forwardRequest(server: Server, request: HttpRequest): Future<HttpResponse> | HttpResponse {
+function forwardRequest(
+  server: Server,
+  request: HttpRequest,
+  recorder: GapRecorder,
+): Future<HttpResponse> | HttpResponse {
   const trace = isProxied(request.path) ? relayedTrace(request) : undefined
   const { token: _, ...apiRequest } = toApiRequest(request, trace)
-  const refusal = refuseWatch(apiRequest)
+  const refusal = refuseWatch(apiRequest, recorder)
   if (refusal) return refusal
   const response = new Future<HttpResponse>()
   server.send(apiRequest).onDone((received) => {

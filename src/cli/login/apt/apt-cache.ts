@@ -1,5 +1,7 @@
 // `apt-cache madison`, `policy` and `show`, `apt list`, and `apt-mark`, for the Kubernetes packages.
+
 import type { Task } from '../../../sim/task'
+import { type Gap, refusedGap } from '../../../std/gap'
 import type { UserFiles } from '../../../userland/files/file-system'
 import type { Process } from '../../../userland/shell/process'
 import {
@@ -81,19 +83,35 @@ const queries = new Map([
   ['show', show],
 ])
 
+function* refuse({ computer, errors }: Process, gap: Gap): Task<number> {
+  yield* errors.write(`${computer.recordGap(gap)}\n`)
+  return errorExitCode
+}
+
 export function* aptCache(process: Process): Task<number> {
   const [verb = '', ...names] = operandsOf(process)
   const query = queries.get(verb)
   if (!query) {
-    yield* process.errors.write('Kubarium simulates only apt-cache madison, policy and show.\n')
-    return errorExitCode
+    return yield* refuse(
+      process,
+      refusedGap(
+        'program',
+        `apt-cache ${verb}`,
+        'Kubarium simulates only apt-cache madison, policy and show.',
+      ),
+    )
   }
   if (verb === 'list') yield* process.print('Listing... Done\n')
   for (const name of names.length === 0 && verb === 'list' ? kubernetesPackages : names) {
     if (isKubernetesPackage(name)) yield* process.print(query(process, name))
     else
-      yield* process.errors.write(
-        `kubarium: only the versions of ${kubernetesPackages.join(', ')} are simulated.\n`,
+      yield* refuse(
+        process,
+        refusedGap(
+          'package',
+          name,
+          `kubarium: only the versions of ${kubernetesPackages.join(', ')} are simulated.`,
+        ),
       )
   }
   return 0
@@ -108,17 +126,29 @@ export function* aptMark(process: Process): Task<number> {
     return 0
   }
   if (verb !== 'hold' && verb !== 'unhold') {
-    yield* process.errors.write('Kubarium simulates only apt-mark hold, unhold and showhold.\n')
-    return errorExitCode
+    return yield* refuse(
+      process,
+      refusedGap(
+        'program',
+        `apt-mark ${verb}`,
+        'Kubarium simulates only apt-mark hold, unhold and showhold.',
+      ),
+    )
   }
   const isHeld = verb === 'hold'
   const installed = readInstalled(files)
   const selected = installed.filter(({ name }) => names.includes(name))
   for (const name of names.filter((name) => !selected.some((item) => item.name === name))) {
-    yield* process.errors.write(`E: Unable to locate package ${name}\n`)
+    if (isKubernetesPackage(name))
+      yield* process.errors.write(`E: Unable to locate package ${name}\n`)
+    else
+      yield* refuse(
+        process,
+        refusedGap('package', name, `Kubarium doesn't simulate a hold on ${name}.`),
+      )
   }
   if (selected.length === 0) {
-    yield* process.errors.write('E: No packages found\n')
+    if (names.every(isKubernetesPackage)) yield* process.errors.write('E: No packages found\n')
     return errorExitCode
   }
   for (const { name, release, isHeld: wasHeld } of selected) {

@@ -1,16 +1,13 @@
 // `apt-get` and `apt` on a machine. The Kubernetes packages come from their own repository, and all
 // other packages are left to Debian's `apt-get`.
+
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { type Gap, recordError } from '../../../std/gap'
 import { aptGet as debianAptGet, reportAptOptions } from '../../../userland/images/packages/apt'
 import { newLineReader } from '../../../userland/images/servers/lines'
 import type { Process } from '../../../userland/shell/process'
-import {
-  aptSourcePath,
-  type KubernetesPackage,
-  kubernetesRepository,
-  newPackageBinary,
-} from '../installed-tools'
+import { type KubernetesPackage, kubernetesRepository, newPackageBinary } from '../installed-tools'
 import { aptCache } from './apt-cache'
 import {
   availableReleases,
@@ -22,6 +19,7 @@ import {
   readInstalled,
   writeInstalled,
 } from './database'
+import { readRepositories, releaseGap, repositoryGap } from './repositories'
 
 /** A change to one package. `from` is undefined for a new package, and `to` for a removal. */
 interface Change {
@@ -55,27 +53,30 @@ export function* aptGet(process: Process): Task<number> {
   return yield* process.exec({ program, args, variables, files, input, output, errors, style })
 }
 
-function* fail(process: Process, message: string): Task<number> {
-  yield* process.errors.write(`E: ${message}\n`)
+function* fail(process: Process, error: string | Gap): Task<number> {
+  yield* process.errors.write(`E: ${recordError(process.computer, error)}\n`)
   return errorExitCode
 }
 
 function* update(process: Process): Task<number> {
   const { files } = process
-  const source = files.read(aptSourcePath)
-  const url = source.ok ? /^deb .*?(https?:\S+?)\/? /m.exec(source.value)?.[1] : undefined
-  const isKnown = url === kubernetesRepository
-  if (isKnown) {
-    yield* process.print(`Hit:1 ${url}  InRelease\n`)
+  const urls = readRepositories(files)
+  if (urls.includes(kubernetesRepository)) {
+    yield* process.print(`Hit:1 ${kubernetesRepository}  InRelease\n`)
     files.write(packageListPath, packageListText())
   } else files.remove(packageListPath)
-  const code = yield* debianAptGet(process)
-  if (isKnown || url === undefined) return code
-  const note = `Kubarium simulates only the repository ${kubernetesRepository}/`
-  return yield* fail(
-    process,
-    `The repository '${url}  Release' does not have a Release file.\n${note}`,
-  )
+  let code = yield* debianAptGet(process)
+  for (const url of urls.filter((url) => url !== kubernetesRepository)) {
+    const gap = repositoryGap(url)
+    if (gap?.handling === 'ignored')
+      yield* process.errors.write(`W: ${process.computer.recordGap(gap)}\n`)
+    else
+      code = yield* fail(
+        process,
+        gap ?? `The repository '${url}  Release' does not have a Release file.`,
+      )
+  }
+  return code
 }
 
 function* upgrade(process: Process): Task<number> {
@@ -104,6 +105,8 @@ function* changePackages(
     const [name, pattern] = operand.split('=') as [KubernetesPackage, string?]
     const from = installed.find((item) => item.name === name)
     const known = [...availableReleases(process.files), ...(from ? [from.release] : [])]
+    const gap = verb === 'install' && releaseGap(process.files, operand)
+    if (gap) return yield* fail(process, gap)
     if (known.length === 0) return yield* fail(process, `Unable to locate package ${name}`)
     const to = verb === 'install' ? known.find((release) => matches(pattern, release)) : undefined
     if (verb === 'install' && to === undefined) {

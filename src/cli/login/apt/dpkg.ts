@@ -1,4 +1,6 @@
 import type { Task } from '../../../sim/task'
+import { refusedGap } from '../../../std/gap'
+import { reportGap } from '../../../userland/shell/options'
 import type { Process } from '../../../userland/shell/process'
 import { packageVersion, readInstalled } from './database'
 
@@ -28,8 +30,13 @@ export function* dpkg(process: Process): Task<number> {
     )
     yield* process.print(header + rows.join(''))
   } else {
-    yield* process.reportError(
-      'Kubarium simulates only --print-architecture, and --list of the installed Kubernetes packages',
+    yield* reportGap(
+      process,
+      refusedGap(
+        'option',
+        ['dpkg', action, ...patterns].join(' '),
+        'Kubarium simulates only --print-architecture, and --list of the installed Kubernetes packages',
+      ),
     )
     return 1
   }

@@ -5,6 +5,7 @@ import type { ContainerStatus, Cri, SandboxStatus } from '../../../node/runtime/
 import type { MachineHost } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
+import { refusedGap } from '../../../std/gap'
 import { Expression } from '../../../std/regex/expression'
 import { toYaml } from '../../../std/yaml-text'
 import type { Options } from '../../../userland/shell/getopt'
@@ -124,7 +125,13 @@ function expandTemplate(template: string, object: object): string {
   return template.replace(/\{\{([^{}]*)\}\}/g, (_, action: string) => {
     const path = action.trim()
     if (!/^(\.\w+)+$/.test(path)) {
-      throw new CliFailure("Kubarium doesn't simulate template actions other than {{.a.b}}")
+      throw new CliFailure(
+        refusedGap(
+          'operand',
+          `{{${path}}}`,
+          "Kubarium doesn't simulate template actions other than {{.a.b}}",
+        ),
+      )
     }
     let value: unknown = object
     for (const name of path.slice(1).split('.')) {

@@ -1,11 +1,13 @@
 // The `crictl` program, after cmd/crictl/main.go in kubernetes-sigs/cri-tools. It uses urfave/cli,
 // whose syntax and messages differ from cobra's.
-import { notSimulatedNotice, optionNames } from '../../../api/machinery/not-simulated'
+
+import { ignoredOptions, optionNames } from '../../../api/machinery/not-simulated'
 import { majorMinor } from '../../../api/machinery/releases'
 import { type Cri, criServiceName, validateEndpoint } from '../../../node/runtime/cri'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { bytesOf, textOf } from '../../../std/bytes'
+import { refusedGap } from '../../../std/gap'
 import { Options, parseOptionsInto } from '../../../userland/shell/getopt'
 import { type OptionRules, unsimulatedSpellings } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
@@ -102,8 +104,8 @@ function* parseFlags(process: Process, rules: OptionRules, args: readonly string
     const reason = error.includes('requires') ? 'needs an argument' : 'provided but not defined'
     throw new CliFailure(`flag ${reason}: -${/: ([^=]*)/.exec(error)?.[1]}`)
   }
-  const notice = notSimulatedNotice(unsimulatedSpellings(options, rules))
-  if (notice) yield* process.errors.write(`WARN[0000] ${notice}\n`)
+  const gap = ignoredOptions(unsimulatedSpellings(options, rules))
+  if (gap) yield* process.errors.write(`WARN[0000] ${process.computer.recordGap(gap)}\n`)
   return options
 }
 
@@ -113,7 +115,7 @@ function* runCommand(env: ProcessEnv, process: Process): Task<number> {
   const name = /^(image|img)$/.test(word) ? 'images' : word
   const command = commands.get(name)
   if (unsimulatedCommands.includes(name)) {
-    throw new CliFailure(`Kubarium doesn't simulate crictl ${name}`)
+    throw new CliFailure(refusedGap('program', `crictl ${name}`))
   }
   if (global.has('v') || global.has('h') || !command) {
     yield* process.print(

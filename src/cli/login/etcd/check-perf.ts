@@ -3,6 +3,7 @@
 import { type EtcdClient, prefixEnd } from '../../../control-plane/etcd/client'
 import { type Future, type Task, wait } from '../../../sim/task'
 import { type Micros, millis, seconds } from '../../../sim/time'
+import { refusedGap } from '../../../std/gap'
 import { defineFlags } from '../../../std/pflag/flags'
 import { CliFailure } from '../../cobra/failure'
 import type { MachineCall } from '../machine-call'
@@ -66,7 +67,11 @@ function loadOf(name: string): Load {
   const load = loads.get(name)
   if (load) return load
   const message = /^(l|large|xl|xLarge)$/.test(name)
-    ? `Kubarium doesn't simulate the load ${name}, because its keys would not fit in memory`
+    ? refusedGap(
+        'option',
+        `--load=${name}`,
+        `Kubarium doesn't simulate the load ${name}, because its keys would not fit in memory`,
+      )
     : `unknown load option ${name}`
   throw new CliFailure(message, exitCodes.badFeature)
 }

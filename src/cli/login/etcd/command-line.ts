@@ -4,6 +4,7 @@ import { optionNames } from '../../../api/machinery/not-simulated'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
+import { refusedGap } from '../../../std/gap'
 import type { Flag, Flags } from '../../../std/pflag/flags'
 import { setFlag } from '../../../std/pflag/parse'
 import { reportUnsimulated } from '../../../userland/shell/options'
@@ -56,9 +57,9 @@ function cliOf({
     globalFlags,
     describeUnknownCommand(word, { command }) {
       if (command !== root) return undefined
-      return notSimulated.includes(word)
-        ? `Kubarium doesn't simulate ${name} ${word}`
-        : `${unknownCommandMessage(root, word)}\nRun '${name} --help' for usage.`
+      if (notSimulated.includes(word))
+        throw new CliFailure(refusedGap('program', `${name} ${word}`))
+      return `${unknownCommandMessage(root, word)}\nRun '${name} --help' for usage.`
     },
   }
 }

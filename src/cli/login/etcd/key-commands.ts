@@ -13,6 +13,7 @@ import { Channel, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { encodeBase64 } from '../../../std/base64'
 import { type Bytes, bytesOf } from '../../../std/bytes'
+import { refusedGap } from '../../../std/gap'
 import { defineFlags } from '../../../std/pflag/flags'
 import { readAll } from '../../../userland/shell/streams'
 import { CliFailure } from '../../cobra/failure'
@@ -173,7 +174,11 @@ function* put(call: MachineCall): Task<void> {
   if (key === undefined) throw badArgs(usage)
   if (key.startsWith(registryPrefix)) {
     throw new CliFailure(
-      `Kubarium doesn't simulate writing the API server's keys (${registryPrefix})`,
+      refusedGap(
+        'operand',
+        key,
+        `Kubarium doesn't simulate writing the API server's keys (${registryPrefix})`,
+      ),
     )
   }
   const value = text === undefined ? yield* readAll(process.input, messageBytesMax) : bytesOf(text)

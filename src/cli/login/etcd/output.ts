@@ -3,6 +3,7 @@
 import type { ResponseHeader } from '../../../control-plane/etcd/rpc'
 import type { Task } from '../../../sim/task'
 import { type Bytes, bytesOf } from '../../../std/bytes'
+import { refusedGap } from '../../../std/gap'
 import { CliFailure } from '../../cobra/failure'
 import type { MachineCall } from '../machine-call'
 import { exitCodes } from './command-line'
@@ -35,7 +36,11 @@ export function* printOutput(call: MachineCall, output: Output): Task<void> {
     const message =
       format === 'table'
         ? 'table not supported as output format'
-        : `Kubarium doesn't simulate the format ${format} for this command`
+        : refusedGap(
+            'option',
+            `--write-out=${format}`,
+            `Kubarium doesn't simulate the format ${format} for this command`,
+          )
     throw new CliFailure(message, exitCodes.badFeature)
   }
   yield* call.process.write(bytes)

@@ -2,6 +2,7 @@
 // nf_tables backend.
 
 import type { ProcessEnv } from '../../../sim/process'
+import { refusedGap } from '../../../std/gap'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
 import { kernelTables } from './kernel-tables'
@@ -113,10 +114,14 @@ export function iptables(env: ProcessEnv, addresses: FamilyAddresses): Program {
       yield* process.print(`${process.args[0]} ${iptablesVersion} (nf_tables)\n`)
       return 0
     }
-    if (args.some((arg) => mutatingOptionPattern.test(arg))) {
-      const text =
-        "Kubarium doesn't simulate changes to rules; list them with -L, -S or iptables-save"
-      return yield* fail(process, text, usageExitCode)
+    const change = args.find((arg) => mutatingOptionPattern.test(arg))
+    if (change) {
+      const gap = refusedGap(
+        'option',
+        `iptables ${change}`,
+        "Kubarium doesn't simulate changes to rules; list them with -L, -S or iptables-save",
+      )
+      return yield* fail(process, process.computer.recordGap(gap), usageExitCode)
     }
     const { table: name, verb, chain, flags } = parseArgs(args)
     const ignored = [...flags].filter((flag) => !silentFlagPattern.test(flag))

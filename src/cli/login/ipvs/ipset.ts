@@ -1,5 +1,6 @@
 import { ipvsRules, kernelNetwork } from '../../../node/network/kernel'
 import type { ProcessEnv } from '../../../sim/process'
+import { refusedGap } from '../../../std/gap'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import type { Program } from '../../../userland/shell/process'
 import { kernelTables } from '../iptables/kernel-tables'
@@ -33,7 +34,12 @@ export function ipset(env: ProcessEnv, podRange: string): Program {
     }
     if (command === '') return yield* fail(`No command specified.\n${usage}`.trimEnd())
     if (!/^(-L|-S|--list|--save|list|save)$/.test(command)) {
-      return yield* fail('sets can only be listed here, with list or save')
+      const gap = refusedGap(
+        'program',
+        `ipset ${command}`,
+        'sets can only be listed here, with list or save',
+      )
+      return yield* fail(process.computer.recordGap(gap))
     }
     const setName = verb === command ? name : verb || undefined
     const kernel = kernelNetwork(env.host)

@@ -10,7 +10,8 @@ import {
 } from '../../../node/network/virtual-servers'
 import type { ProcessEnv } from '../../../sim/process'
 import { type Micros, seconds } from '../../../sim/time'
-import { reportUnsimulated } from '../../../userland/shell/options'
+import { refusedGap } from '../../../std/gap'
+import { reportGap, reportUnsimulated } from '../../../userland/shell/options'
 import type { Program } from '../../../userland/shell/process'
 import { servicePortsOf } from '../proxy/service-ports'
 import { type VirtualService, virtualServices } from './virtual-services'
@@ -36,9 +37,15 @@ export function ipvsadm(env: ProcessEnv, nodeIps: readonly string[]): Program {
       yield* process.print(`ipvsadm ${version}\n`)
       return 0
     }
-    if (args.some((arg) => mutatingOptionPattern.test(arg))) {
-      yield* process.errors.write(
-        "ipvsadm: Kubarium doesn't simulate changes; list the table with -L\n",
+    const change = args.find((arg) => mutatingOptionPattern.test(arg))
+    if (change) {
+      yield* reportGap(
+        process,
+        refusedGap(
+          'option',
+          `ipvsadm ${change}`,
+          "Kubarium doesn't simulate changes; list the table with -L",
+        ),
       )
       return usageExitCode
     }

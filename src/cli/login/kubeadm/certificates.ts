@@ -91,9 +91,7 @@ function select<T>(call: KubeadmCall, entries: readonly T[], nameOf: (entry: T) 
   const [requested] = call.operands
   const selected = entries.filter((entry) => requested === 'all' || requested === nameOf(entry))
   if (selected.length > 0) return selected
-  const reason = requested
-    ? `unknown subcommand, or Kubarium doesn't simulate it: ${requested}`
-    : 'missing subcommand'
+  const reason = requested ? `invalid subcommand "${requested}"` : 'missing subcommand'
   throw new CliFailure(`${reason}; use all or one of ${entries.map(nameOf).join(', ')}`)
 }
 

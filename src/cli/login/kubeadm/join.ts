@@ -1,5 +1,6 @@
 // `kubeadm join`, for workers and control plane nodes. Mirrors `newCmdJoin` in cmd/kubeadm/app/cmd,
 // and the phases in its phases/join.
+
 import type { Node } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { joinKubeconfigs, kubeadmCertificates } from '../../../api/pki/kubeadm'
@@ -9,6 +10,7 @@ import { NODES } from '../../../api/resources'
 import { isNotFound } from '../../../client/result'
 import type { Task } from '../../../sim/task'
 import { minutes } from '../../../sim/time'
+import { refusedGap } from '../../../std/gap'
 import { CliFailure } from '../../cobra/failure'
 import {
   caPath,
@@ -96,7 +98,13 @@ export function* join(given: KubeadmCall): Task<void> {
   certificateKeyOf(call)
   yield* validateMachineFlags(call)
   if (isControlPlane && !call.host.isMaster) {
-    throw new CliFailure('kubarium: only a master can join with --control-plane')
+    throw new CliFailure(
+      refusedGap(
+        'option',
+        '--control-plane',
+        'kubarium: only a master can join with --control-plane',
+      ),
+    )
   }
   const cluster = yield* runPhase('preflight', preflight(call))
   const etcdManifest = isControlPlane && manifestsFor(call, cluster.configuration).get('etcd')

@@ -5,6 +5,7 @@ import { optionNames } from '../../../api/machinery/not-simulated'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
+import { refusedGap } from '../../../std/gap'
 import { defineFlags } from '../../../std/pflag/flags'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
@@ -22,6 +23,7 @@ import { join } from './join'
 import { loadJoinCall, printJoinDefaults } from './node-configuration'
 import { ignoredChecks, pullImage } from './preflight'
 import { reset } from './reset'
+import { isUnsimulatedCommand, isUnsimulatedFlag } from './support'
 import { runCreateToken, runDeleteTokens, runGenerateToken, runListTokens } from './tokens'
 import { applyUpgrade, upgradeNode } from './upgrade'
 import { planUpgrade } from './upgrade-plan'
@@ -90,17 +92,23 @@ ${Object.keys(commands)
   .map((path) => `  ${path}\n`)
   .join('')}`
 
-const unknownCommand = (line: string) =>
-  `unknown command, or Kubarium doesn't simulate it: ${line}\n${usage}`
+function assertSimulated(path: string): void {
+  if (isUnsimulatedCommand(path)) throw new CliFailure(refusedGap('program', path))
+}
 
 const cli: Cli<Command<KubeadmCall>> = {
   root: commandTree('kubeadm', commands),
   globalFlags: defineFlags({ string: 'v|v' }),
-  describeUnknownCommand: (word, { path }) => unknownCommand(`${path} ${word}`),
-  describeFlagError: ({ message, unknownFlag }, found) =>
-    unknownFlag
-      ? `unknown flag, or Kubarium doesn't simulate it: ${unknownFlag}\n${helpOf(found)}`
-      : message,
+  describeUnknownCommand(word, { path }) {
+    assertSimulated(`${path} ${word}`)
+    return `unknown command "${word}" for "${path}"\n${usage}`
+  },
+  describeFlagError({ message, unknownFlag }, found) {
+    assertSimulated(`${found.path} ${found.firstOperand}`)
+    if (!unknownFlag) return message
+    if (!isUnsimulatedFlag(found.path, unknownFlag)) return `${message}\n${helpOf(found)}`
+    throw new CliFailure(refusedGap('option', unknownFlag))
+  },
 }
 
 function helpOf({ command, path, definitions }: FoundCommand<Command<KubeadmCall>>): string {
@@ -122,9 +130,7 @@ function* run(env: ProcessEnv, host: KubeadmHost, process: Process): Task<unknow
   if (flags.is('help') || command === cli.root) return yield* process.print(helpOf(found))
   if (!command.run) throw new CliFailure(`missing subcommand\n${usage}`)
   const { operands } = flags
-  if (command.run === join && operands[0] === 'phase') {
-    throw new CliFailure(unknownCommand(`${path} phase`))
-  }
+  assertSimulated(`${path} ${operands[0]}`)
   yield* reportUnsimulated(process, flags.has('v') ? ['--v'] : [])
   const documents = yield* readDocuments(process.files, flags.get('config'))
   const call = { env, process, host, operands, flags, documents }

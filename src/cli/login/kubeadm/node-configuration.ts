@@ -3,6 +3,7 @@
 import type { Taint } from '../../../api/generated/core-v1'
 import { optionNames } from '../../../api/machinery/not-simulated'
 import type { Task } from '../../../sim/task'
+import { refusedGap } from '../../../std/gap'
 import { Flags } from '../../../std/pflag/flags'
 import { toYaml } from '../../../std/yaml-text'
 import { reportUnsimulated } from '../../../userland/shell/options'
@@ -64,7 +65,7 @@ export function* mergeFlags(
   document: Section,
   flagFields: { readonly [flag: string]: string },
 ): Task<Flags> {
-  if (document?.dryRun) throw new CliFailure("Kubarium doesn't simulate dryRun")
+  if (document?.dryRun) throw new CliFailure(refusedGap('field', 'dryRun'))
   const paths = { ...sharedFlagFields, ...flagFields }
   const silent = [...silentFields, ...Object.values(paths)]
   yield* reportUnsimulated(call.process, unsimulatedFields(document, silent), 'field')
@@ -105,7 +106,13 @@ export function* loadJoinCall(call: KubeadmCall): Task<KubeadmCall> {
   yield* validateDocuments(call, 'join')
   const document = call.documents.get('JoinConfiguration')
   if ((document?.discovery as Section)?.file) {
-    throw new CliFailure("Kubarium doesn't simulate discovery.file; use bootstrapToken")
+    throw new CliFailure(
+      refusedGap(
+        'field',
+        'discovery.file',
+        "Kubarium doesn't simulate discovery.file; use bootstrapToken",
+      ),
+    )
   }
   const flags = yield* mergeFlags(call, document, joinFlagFields)
   if (document?.controlPlane) flags.add('control-plane', 'true')

@@ -1,9 +1,12 @@
 // The steps that `kubeadm init` and `kubeadm join` share: controlplane, kubelet and markcontrolplane
 // in cmd/kubeadm/app/phases.
+
 import type { Node, Taint } from '../../../api/generated/core-v1'
 import { NODES } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { ignoredGap, refusedGap } from '../../../std/gap'
+import { reportGap } from '../../../userland/shell/options'
 import { CliFailure } from '../../cobra/failure'
 import { restartUnit } from '../programs/systemctl'
 import { connect, type KubeadmCall, manifestPath, retry, writeFile } from './call'
@@ -19,14 +22,31 @@ export function* validateMachineFlags({ flags, host, process }: KubeadmCall): Ta
   const address = flags.get('apiserver-advertise-address') || ip
   if (address !== ip && address !== '0.0.0.0') {
     throw new CliFailure(
-      `kubarium: the API server can't advertise ${address}; use this machine's address, ${ip}`,
+      refusedGap(
+        'option',
+        '--apiserver-advertise-address',
+        `kubarium: the API server can't advertise ${address}; use this machine's address, ${ip}`,
+      ),
     )
   }
   if ((flags.get('apiserver-bind-port') ?? '6443') !== '6443') {
-    throw new CliFailure("Kubarium doesn't simulate a bind port other than 6443")
+    throw new CliFailure(
+      refusedGap(
+        'option',
+        '--apiserver-bind-port',
+        "Kubarium doesn't simulate a bind port other than 6443",
+      ),
+    )
   }
   if ((flags.get('node-name') || name) === name) return
-  yield* process.reportError(`Kubarium doesn't simulate another node name; using "${name}"`)
+  yield* reportGap(
+    process,
+    ignoredGap(
+      'option',
+      '--node-name',
+      `Kubarium doesn't simulate another node name; using "${name}"`,
+    ),
+  )
 }
 
 /** Writes a component's static pod, if the cluster has that component. */

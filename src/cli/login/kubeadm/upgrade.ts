@@ -5,6 +5,7 @@ import { releases } from '../../../api/machinery/releases'
 import { kubeletKubeconfigPath } from '../../../api/pki/kubelet-files'
 import { CONFIGMAPS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
+import { refusedGap } from '../../../std/gap'
 import { CliFailure } from '../../cobra/failure'
 import { restartUnit } from '../programs/systemctl'
 import {
@@ -112,7 +113,13 @@ function* preflight({ call, client, configuration }: PhaseData): Task<void> {
 
 function assertSimulated(version: string): void {
   if (releases.includes(version)) return
-  throw new CliFailure(`Kubarium simulates only the releases ${releases.join(' and ')}`)
+  throw new CliFailure(
+    refusedGap(
+      'package',
+      `Kubernetes ${version}`,
+      `Kubarium simulates only the releases ${releases.join(' and ')}`,
+    ),
+  )
 }
 
 /** Runs `kubeadm upgrade node`, which brings a node to the version in `kubeadm-config`. */

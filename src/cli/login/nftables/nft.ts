@@ -1,5 +1,6 @@
 import { kernelNetwork } from '../../../node/network/kernel'
 import type { ProcessEnv } from '../../../sim/process'
+import { refusedGap } from '../../../std/gap'
 import { reportUnsimulated } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
 import type { FamilyAddresses } from '../iptables/iptables'
@@ -39,10 +40,12 @@ export function nft(env: ProcessEnv, podRange: string, ipv6?: FamilyAddresses): 
       return yield* fail(process, 'No command was given: try nft list ruleset')
     }
     if (verb !== 'list') {
-      return yield* fail(
-        process,
+      const gap = refusedGap(
+        'program',
+        `nft ${verb}`,
         "Kubarium doesn't simulate changes to rules: try nft list ruleset",
       )
+      return yield* fail(process, process.computer.recordGap(gap))
     }
     yield* reportUnsimulated(
       process,

@@ -1,5 +1,7 @@
 import { runtimeKinds } from '../../../node/runtime/runtime-kind'
 import type { Task } from '../../../sim/task'
+import { guessedGap, refusedGap } from '../../../std/gap'
+import { reportGap } from '../../../userland/shell/options'
 import type { Process } from '../../../userland/shell/process'
 
 const { socket, version } = runtimeKinds.containerd
@@ -35,11 +37,23 @@ export function* containerd(process: Process): Task<number> {
     yield* process.print(`containerd github.com/containerd/containerd/v2 v${version}\n`)
   } else if (command === 'config default') {
     yield* process.print(defaultConfiguration)
-    yield* process.reportError(
-      "this is an excerpt, and Kubarium's containerd doesn't read config.toml",
+    yield* reportGap(
+      process,
+      guessedGap(
+        'program',
+        'containerd config default',
+        "this is an excerpt, and Kubarium's containerd doesn't read config.toml",
+      ),
     )
   } else {
-    yield* process.reportError('Kubarium simulates only --version and config default')
+    yield* reportGap(
+      process,
+      refusedGap(
+        'program',
+        `containerd ${command}`.trim(),
+        'Kubarium simulates only --version and config default',
+      ),
+    )
     return 1
   }
   return 0

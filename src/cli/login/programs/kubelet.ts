@@ -1,3 +1,4 @@
+import { refusedGap } from '../../../std/gap'
 import type { Program } from '../../../userland/shell/process'
 
 /** Creates the `kubelet` executable of a release, as a user runs it from a shell. */
@@ -7,9 +8,12 @@ export function kubeletProgram(version: string): Program {
       yield* process.print(`Kubernetes ${version}\n`)
       return 0
     }
-    yield* process.errors.write(
-      "Kubarium doesn't simulate a kubelet outside systemd; use systemctl start kubelet\n",
+    const gap = refusedGap(
+      'program',
+      'kubelet',
+      "Kubarium doesn't simulate a kubelet outside systemd; use systemctl start kubelet",
     )
+    yield* process.errors.write(`${process.computer.recordGap(gap)}\n`)
     return 1
   }
 }

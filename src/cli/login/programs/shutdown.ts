@@ -1,8 +1,10 @@
 // systemd's `poweroff`, `reboot` and `shutdown`.
+
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { millis } from '../../../sim/time'
-import { parseOptions } from '../../../userland/shell/options'
+import { refusedGap } from '../../../std/gap'
+import { parseOptions, reportGap } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
 
 type PowerAction = 'poweroff' | 'reboot'
@@ -44,8 +46,13 @@ export function shutdown(env: ProcessEnv): Program {
     const action = options.has('r') ? 'reboot' : 'poweroff'
     if (/^(now|\+?0)$/.test(options.operands[0] ?? ''))
       return yield* requestShutdown(env, process, action)
-    yield* process.reportError(
-      "Kubarium doesn't simulate a scheduled shutdown. Use the time 'now'.",
+    yield* reportGap(
+      process,
+      refusedGap(
+        'operand',
+        'shutdown TIME',
+        "Kubarium doesn't simulate a scheduled shutdown. Use the time 'now'.",
+      ),
     )
     return 1
   }

@@ -4,6 +4,7 @@ import type { ProcessEnv } from '../../../sim/process'
 import { type Task, wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
 import { bytesOf } from '../../../std/bytes'
+import { type Gap, recordError, refusedGap } from '../../../std/gap'
 import type { UserFiles } from '../../../userland/files/file-system'
 import { machineFiles } from '../../../userland/files/machine-files'
 import { makePath } from '../../../userland/files/make-path'
@@ -72,8 +73,8 @@ interface Call {
 
 type UnitVerb = (call: Call, unit: UnitState) => Task<number>
 
-function* fail({ process }: Call, text: string, code = 1): Task<number> {
-  yield* process.errors.write(`${text}\n`)
+function* fail({ process }: Call, error: string | Gap, code = 1): Task<number> {
+  yield* process.errors.write(`${recordError(process.computer, error)}\n`)
   return code
 }
 
@@ -230,7 +231,11 @@ export function systemctl(env: ProcessEnv): Program {
     if (verb === 'poweroff' || verb === 'reboot') return yield* requestShutdown(env, process, verb)
     const run = [queries, actions].find((verbs) => Object.hasOwn(verbs, verb))?.[verb]
     if (!run) {
-      const unsimulated = `Kubarium doesn't simulate systemctl ${verb}.`
+      const unsimulated = refusedGap(
+        'program',
+        `systemctl ${verb}`,
+        `Kubarium doesn't simulate systemctl ${verb}.`,
+      )
       const unknown = `Unknown command verb '${verb}'.`
       return yield* fail(call, unsimulatedVerbs.test(verb) ? unsimulated : unknown)
     }
@@ -252,7 +257,14 @@ function* runKernelUnit(call: Call, verb: string, unit: string): Task<number> {
   const { env, files, systemd } = call
   if (verb === 'start') return 0
   if (!verb.endsWith('restart'))
-    return yield* fail(call, `Kubarium doesn't simulate systemctl ${verb} for ${unit}.service.`)
+    return yield* fail(
+      call,
+      refusedGap(
+        'operand',
+        `${unit}.service`,
+        `Kubarium doesn't simulate systemctl ${verb} for ${unit}.service.`,
+      ),
+    )
   for (const text of kernelUnits.get(unit)!(linuxKernel(env), files))
     systemd.journal.add({ at: env.clock.wall(), unit, pid: 1, identifier: unit, text })
   return 0
@@ -294,7 +306,14 @@ export function* restartUnit(env: ProcessEnv, process: Process, name: string): T
 function* reportMissingUnit(call: Call, verb: string, name: string): Task<number> {
   const service = `${name}.service`
   if (readUnitFiles(call.files, name).length > 0) {
-    return yield* fail(call, `Kubarium doesn't simulate units of your own, such as ${service}.`)
+    return yield* fail(
+      call,
+      refusedGap(
+        'operand',
+        service,
+        `Kubarium doesn't simulate units of your own, such as ${service}.`,
+      ),
+    )
   }
   if (verb.startsWith('is-')) {
     yield* printState(call, verb === 'is-enabled' ? 'not-found' : 'inactive')

@@ -14,7 +14,7 @@ import {
 } from '../../../api/kinds/admission/plugins/pod-security/configuration'
 import { podSecurity } from '../../../api/kinds/admission/plugins/pod-security/pod-security'
 import { podTolerationRestriction } from '../../../api/kinds/admission/plugins/pod-toleration-restriction'
-import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
+import { ignoredOptions } from '../../../api/machinery/not-simulated'
 import { type ConfigOf, decodeConfig, wrapErrors } from '../../../api/schema/config-file'
 import { configStruct } from '../../../api/schema/schema'
 import { reportNotice } from '../../../sim/notices'
@@ -61,13 +61,13 @@ export function loadPlugins(startup: Startup): PluginOverrides {
   ].flatMap((plugin) => plugin ?? [])
   const isMissing = (name: string) =>
     !isBuiltIn(name) && !configured.some((plugin) => plugin.name === name)
-  const notice = notSimulatedNotice([
+  const gap = ignoredOptions([
     ...switched.on.filter(isMissing).map((name) => `the admission plugin ${name}`),
     ...[...unread]
       .filter((name) => isEnabled(name, switched))
       .map((name) => `the configuration of ${name}`),
   ])
-  reportNotice(env, notice, `W plugins.go:157] ${notice}`)
+  reportNotice(env, gap, (notice) => `W plugins.go:157] ${notice}`)
   return { ...switched, configured }
 }
 

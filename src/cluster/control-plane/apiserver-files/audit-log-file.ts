@@ -1,8 +1,10 @@
 import { formatMicroTime } from '../../../api/machinery/time'
 import type { AuditSink } from '../../../control-plane/apiserver/audit/auditor'
+import { recordComponentGap } from '../../../sim/notices'
 import type { ProcessEnv } from '../../../sim/process'
 import { type Micros, minutes } from '../../../sim/time'
 import { bytesOf } from '../../../std/bytes'
+import { ignoredGap } from '../../../std/gap'
 import { errorText } from '../../../userland/files/errno'
 import { machineFiles } from '../../../userland/files/machine-files'
 import { makePath } from '../../../userland/files/make-path'
@@ -60,7 +62,8 @@ export class AuditLogFile implements AuditSink {
     const kept = Math.min(backups || Infinity, Math.floor(backupsMiBMax / sizeMiB))
     if (sizeMiB !== this.#limits.sizeMiB || kept !== backups) {
       const notice = `Kubarium keeps at most ${kept} old audit logs of ${sizeMiB} MiB, to save memory`
-      this.#env.note('program.output', notice)
+      const gap = ignoredGap('option', '--audit-log-maxbackup', notice)
+      this.#env.note('program.output', recordComponentGap(this.#env, gap))
     }
     const oldest = this.#backupPath(ageDays ? Math.max(0, now - minutes(ageDays * 24 * 60)) : 0)
     const withoutTime = (path: string) => path.replace(/\d{4}-\d\d-\d\dT[\d.-]{12}/, '*')

@@ -1,4 +1,5 @@
 // The audit flags of kube-apiserver: upstream's `AuditOptions`.
+
 import { aggregateMessages, fieldErrorText } from '../../../api/machinery/field'
 import { ConfigError, decodeConfig, wrapErrors } from '../../../api/schema/config-file'
 import { Auditor, type AuditSink } from '../../../control-plane/apiserver/audit/auditor'
@@ -8,6 +9,7 @@ import {
   validatePolicy,
 } from '../../../control-plane/apiserver/audit/policy'
 import { reportNotice } from '../../../sim/notices'
+import { ignoredGap } from '../../../std/gap'
 import type { Flags } from '../flags'
 import { AuditLogFile } from './audit-log-file'
 import { readFile, type Startup } from './startup'
@@ -69,7 +71,14 @@ function openSink({ env, flags, hostPathOf }: Startup, path: string): AuditSink 
   if (path === '-' || path === '/dev/stdout') return { eventLengthMax: stdoutEventLengthMax, write }
   const hostPath = hostPathOf?.(path)
   if (!hostPath) {
-    reportNotice(env, `Kubarium discards the audit log, because ${path} isn't in a hostPath volume`)
+    reportNotice(
+      env,
+      ignoredGap(
+        'option',
+        '--audit-log-path',
+        `Kubarium discards the audit log, because ${path} isn't in a hostPath volume`,
+      ),
+    )
     return undefined
   }
   const file = new AuditLogFile(env, hostPath, {

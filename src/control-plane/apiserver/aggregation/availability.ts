@@ -1,9 +1,11 @@
 // Decides an APIService's Available condition: kube-aggregator's `AvailableConditionController`.
+
 import type { ApiService, ApiServiceCondition } from '../../../api/api-service'
 import type { Service } from '../../../api/generated/core-v1'
 import type { EndpointSlice } from '../../../api/generated/discovery-v1'
 import { findCondition } from '../../../api/machinery/conditions'
 import { guessHeader } from '../../../api/machinery/guess-header'
+import { guessedGap } from '../../../std/gap'
 import { goQuote } from '../../../std/go-text'
 import type { ServiceResponse } from '../outbound/call-service'
 import type { RemoteApi } from './remote-api'
@@ -52,8 +54,13 @@ export function checkEndpoints(
 export function checkDiscovery(url: string, response: ServiceResponse): Availability {
   if (response.ok && response.status >= 200 && response.status < 300) {
     const image = response.headers[guessHeader]
+    // The container runtime has recorded the stand-in.
     const message = image
-      ? `Kubarium doesn't simulate ${image}, so this API has no resources`
+      ? guessedGap(
+          'image',
+          image,
+          `Kubarium doesn't simulate ${image}, so this API has no resources`,
+        ).notice
       : 'all checks passed'
     return { status: 'True', reason: 'Passed', message }
   }

@@ -2,6 +2,8 @@ import type { Pod } from '../../../api/generated/core-v1'
 import type { Status } from '../../../api/generated/meta-v1'
 import { forbiddenStatus } from '../../../api/machinery/status'
 import { controllerOf, type KubeObject } from '../../../api/object'
+import { recordComponentGap } from '../../../sim/notices'
+import { refusedGap } from '../../../std/gap'
 import { podsPrefix } from './admit'
 import type { Backend, ResourceRequest } from './backend'
 
@@ -25,7 +27,7 @@ const nodeReserve = systemReserve + 10_000
  * little.
  */
 export function checkPodLimit(
-  { cache, podsMax }: Backend,
+  { cache, env, podsMax }: Backend,
   { resource, trace }: ResourceRequest,
   object: KubeObject,
 ): Status | undefined {
@@ -33,7 +35,14 @@ export function checkPodLimit(
   const { size } = cache.resource(podsPrefix).objects
   if (size < podsMax + reserveFor(object as Pod)) return undefined
   trace?.enter("Kubarium's pod limit")
-  const reason = `exceeded Kubarium's limit of ${podsMax} pods, which protects the simulation's memory and is not a limit of Kubernetes: scale down or delete a workload`
+  const reason = recordComponentGap(
+    env,
+    refusedGap(
+      'operand',
+      `more than ${podsMax} pods`,
+      `exceeded Kubarium's limit of ${podsMax} pods, which protects the simulation's memory and is not a limit of Kubernetes: scale down or delete a workload`,
+    ),
+  )
   return forbiddenStatus(resource.groupResource, object.metadata.name, reason)
 }
 

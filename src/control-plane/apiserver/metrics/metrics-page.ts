@@ -1,6 +1,9 @@
 // The API server's `/metrics`, in Prometheus' text format.
+
 import type { ApiResponse } from '../../../client/request'
+import { recordComponentGap } from '../../../sim/notices'
 import { seconds } from '../../../sim/time'
+import { ignoredGap } from '../../../std/gap'
 import { builtInResources } from '../resources'
 import type { ServerBackend } from '../server-backend'
 import { durationBoundsSeconds, type RequestSeries } from './request-metrics'
@@ -48,7 +51,13 @@ export function serveMetrics(backend: ServerBackend): ApiResponse {
     const own = lines.filter((line) => line.startsWith(name))
     return `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n${(isHistogram ? own : own.sort()).join('')}`
   })
-  const body = `${families.join('')}# Kubarium doesn't simulate the API server's other metrics.\n`
+  const gap = ignoredGap(
+    'operand',
+    '/metrics',
+    "Kubarium doesn't simulate the API server's other metrics.",
+  )
+  if (!backend.isMirror) recordComponentGap(backend.env, gap)
+  const body = `${families.join('')}# ${gap.notice}\n`
   const headers = { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' }
   return { status: 200, body, headers }
 }

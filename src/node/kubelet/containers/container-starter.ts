@@ -6,9 +6,10 @@ import type {
   Pod,
   Secret,
 } from '../../../api/generated/core-v1'
-import { fieldNotice, unsimulatedPodFields } from '../../../api/kinds/pod/unsimulated-fields'
+import { fieldGap, unsimulatedPodFields } from '../../../api/kinds/pod/unsimulated-fields'
 import type { ResourceRef } from '../../../api/object'
 import { CONFIGMAPS, SECRETS } from '../../../api/resources'
+import { recordComponentGap } from '../../../sim/notices'
 import type { Future, Task } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import { machineFiles, readInstalledFile } from '../../../userland/files/machine-files'
@@ -199,7 +200,8 @@ export class ContainerStarter {
     if (status.guessed) report(simulatedMessage(status))
     if (container.name !== pod.spec.containers[0]?.name) return
     for (const field of unsimulatedPodFields('Pod', pod)) {
-      this.#context.recorder.event(pod, 'Normal', 'Simulated', fieldNotice(field))
+      const notice = recordComponentGap(this.#context.env, fieldGap(field))
+      this.#context.recorder.event(pod, 'Normal', 'Simulated', notice)
     }
     for (const warning of behaviorWarnings(this.#context, pod).slice(0, behaviorWarningsMax)) {
       this.#context.recorder.event(pod, 'Warning', 'InvalidBehavior', warning)

@@ -1,6 +1,9 @@
 // PersistentVolumes that are directories of the node: Kubernetes' `hostpath` and `local` plugins.
+
+import { recordComponentGap } from '../../../sim/notices'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
+import { refusedGap } from '../../../std/gap'
 import { machineFiles } from '../../../userland/files/machine-files'
 import { bindMount, mountAt, unmount } from '../../../userland/files/mounter'
 import { root } from '../../../userland/files/user'
@@ -48,7 +51,8 @@ export function localPlugin(env: ProcessEnv): VolumePlugin {
     const path = spec.persistentVolume?.spec.local?.path ?? ''
     const found = files.stat(path)
     if (found.ok && found.value.type === 'device') {
-      return stepFailure('MountDevice', spec, "a local volume on a device isn't simulated")
+      const gap = refusedGap('field', 'local.path', "a local volume on a device isn't simulated")
+      return stepFailure('MountDevice', spec, recordComponentGap(env, gap))
     }
     if (!found.ok || found.value.type !== 'folder') {
       const error = found.ok

@@ -1,8 +1,12 @@
 // The volumes of one pod, from the first attempt to mount them until they are unmounted. The
 // per-pod work of the kubelet's `desiredStateOfWorldPopulator` and `reconciler`.
+
 import type { Node, Pod, Volume } from '../../../api/generated/core-v1'
 import { nodeMatchesTerm } from '../../../api/machinery/node-selector'
+import { recordComponentGap } from '../../../sim/notices'
+import type { ProcessEnv } from '../../../sim/process'
 import { Future, type Task, wait } from '../../../sim/task'
+import { refusedGap } from '../../../std/gap'
 import { syncRetryDelay } from '../backoff'
 import { recordPodAction } from '../pod-steps'
 import { type MountedVolume, managedVolumesOf } from '../volumes/managed-volumes'
@@ -66,8 +70,8 @@ export class PodMounts {
     const directory = `${pluginDirectory(this.#uid, plugin?.name ?? '')}/${spec.name}`
     const toMount = { pod, spec, directory, released }
     for (let failures = 1; !released.isCancelled; failures++) {
-      const refusal = checkMountable(spec, this.#host.node())
-      const result = refusal ?? (plugin ? yield* plugin.setUp(toMount) : notSimulated(spec))
+      const refusal = checkMountable(env, spec, this.#host.node())
+      const result = refusal ?? (plugin ? yield* plugin.setUp(toMount) : refuseType(env, spec))
       if (released.isCancelled) return
       if (result.ok) {
         this.mounted.set(volume.name, {
@@ -144,14 +148,17 @@ export class PodMounts {
 }
 
 /** Returns the failure for a volume that this node can't mount. Undefined if it can. */
-function checkMountable(spec: VolumeSpec, node: Node): SetUpResult | undefined {
+function checkMountable(env: ProcessEnv, spec: VolumeSpec, node: Node): SetUpResult | undefined {
   const { nodeAffinity, volumeMode, csi } = spec.persistentVolume?.spec ?? {}
   const terms = nodeAffinity?.required?.nodeSelectorTerms
   if (terms && !terms.some((term) => nodeMatchesTerm(node, term))) {
     return stepFailure('NodeAffinity check', spec, 'no matching NodeSelectorTerms')
   }
   if (volumeMode !== 'Block' || csi) return undefined
-  const reason = 'Kubarium simulates raw block volumes only with CSI'
+  const reason = recordComponentGap(
+    env,
+    refusedGap('field', 'volumeMode: Block', 'Kubarium simulates raw block volumes only with CSI'),
+  )
   return {
     ok: false,
     message: `MapVolume.SetUpDevice failed for volume "${spec.name}" : ${reason}`,
@@ -163,8 +170,9 @@ function groupOf({ persistentVolume }: VolumeSpec): number | undefined {
   return /^\d{1,9}$/.test(gid) ? Number(gid) : undefined
 }
 
-function notSimulated(spec: VolumeSpec): SetUpResult {
+function refuseType(env: ProcessEnv, spec: VolumeSpec): SetUpResult {
   const fields = Object.keys(spec.persistentVolume?.spec ?? spec.volume)
   const type = fields.find((field) => !nonSourceFields.test(field))
-  return stepFailure('SetUp', spec, `${type} volumes aren't simulated in Kubarium`)
+  const gap = refusedGap('field', `${type}`, `${type} volumes aren't simulated in Kubarium`)
+  return stepFailure('SetUp', spec, recordComponentGap(env, gap))
 }

@@ -1,6 +1,6 @@
 // A node's CNI configuration and plugins, as containerd's go-cni finds them.
 
-import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
+import { ignoredOptions } from '../../../api/machinery/not-simulated'
 import { reportNotice } from '../../../sim/notices'
 import type { ProcessEnv } from '../../../sim/process'
 import { millis } from '../../../sim/time'
@@ -157,7 +157,7 @@ function logProblems(env: ProcessEnv): void {
     plugins[0]?.type !== 'flannel' &&
     JSON.stringify(plugins) !== JSON.stringify(installedPlugins)
   ) {
-    const notice = notSimulatedNotice(["a change to a CNI plugin's options"])
-    reportNotice(env, notice, `level=warning msg="${notice}"`)
+    const gap = ignoredOptions(["a change to a CNI plugin's options"], undefined, 'field')
+    reportNotice(env, gap, (notice) => `level=warning msg="${notice}"`)
   }
 }

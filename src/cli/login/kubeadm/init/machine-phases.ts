@@ -1,5 +1,6 @@
 // The phases of `kubeadm init` that write the machine's files and start its control plane, in
 // cmd/kubeadm/app/cmd/phases/init.
+
 import {
   type AuthorityName,
   kubeadmCertificates,
@@ -7,6 +8,7 @@ import {
   kubeletKubeconfig,
 } from '../../../../api/pki/kubeadm'
 import type { Task } from '../../../../sim/task'
+import { refusedGap } from '../../../../std/gap'
 import { CliFailure } from '../../../cobra/failure'
 import { stopUnit } from '../../programs/systemctl'
 import {
@@ -57,10 +59,23 @@ function* preflight({ call, configuration }: InitData): Task<void> {
     ...missingResources(call),
     ...controlPlaneProblems(call, !hasExternalEtcd, common),
   ])
-  if (!call.host.isMaster) throw new CliFailure('kubarium: only a master can run a control plane')
+  if (!call.host.isMaster)
+    throw new CliFailure(
+      refusedGap(
+        'program',
+        'kubeadm init on a worker',
+        'kubarium: only a master can run a control plane',
+      ),
+    )
   if (hasExternalEtcd === manifestsFor(call, configuration).has('etcd')) {
     const field = hasExternalEtcd ? 'etcd.local' : 'etcd.external'
-    throw new CliFailure(`kubarium: on these machines, the ClusterConfiguration needs ${field}`)
+    throw new CliFailure(
+      refusedGap(
+        'field',
+        hasExternalEtcd ? 'etcd.external' : 'etcd.local',
+        `kubarium: on these machines, the ClusterConfiguration needs ${field}`,
+      ),
+    )
   }
   yield* pullControlPlane(call, kubernetesVersion, 'preflight')
 }

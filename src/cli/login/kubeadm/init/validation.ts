@@ -4,6 +4,7 @@ import { formatAddressRange, isInRange, parseRange } from '../../../../api/machi
 import { aggregateMessages } from '../../../../api/machinery/field'
 import { isSimulatedRelease } from '../../../../api/machinery/releases'
 import type { Task } from '../../../../sim/task'
+import { refusedGap } from '../../../../std/gap'
 import { CliFailure } from '../../../cobra/failure'
 import { type KubeadmCall, warn } from '../call'
 import type { ClusterConfiguration } from '../cluster-configuration'
@@ -107,12 +108,20 @@ export function* validateCluster(
   const { kubernetesVersion, controlPlaneEndpoint: endpoint } = configuration
   if (!isSimulatedRelease(kubernetesVersion)) {
     throw new CliFailure(
-      `Kubarium doesn't simulate the Kubernetes version "${kubernetesVersion}"; use ${host.build.gitVersion}`,
+      refusedGap(
+        'package',
+        `Kubernetes ${kubernetesVersion}`,
+        `Kubarium doesn't simulate the Kubernetes version "${kubernetesVersion}"; use ${host.build.gitVersion}`,
+      ),
     )
   }
   if (endpoint && !/^[a-z\d.-]+:6443$/.test(endpoint)) {
     throw new CliFailure(
-      `controlPlaneEndpoint: Invalid value: "${endpoint}": Kubarium needs an IPv4 address or a DNS name, and the port 6443`,
+      refusedGap(
+        'field',
+        'controlPlaneEndpoint',
+        `controlPlaneEndpoint: Invalid value: "${endpoint}": Kubarium needs an IPv4 address or a DNS name, and the port 6443`,
+      ),
     )
   }
   const errors = subnetFields.flatMap((field) => subnetErrors(configuration, field))

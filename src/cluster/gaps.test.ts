@@ -1,0 +1,78 @@
+import { beforeAll, describe, expect, it } from 'vitest'
+import { presets, specOf } from '../lab/spec/presets'
+import { seconds } from '../sim/time'
+import { scenario } from '../testing/scenario/scenario'
+import { workstationAt } from '../testing/workstation/workstation'
+
+it.each(presets)('records no gap while the preset $id boots', (preset) => {
+  const spec = specOf(preset, 1)
+  const c = scenario({ ...spec, workers: Math.min(spec.workers, 3) })
+  c.boot()
+  c.advance(seconds(20))
+  expect(c.sim.causes.gaps.since()).toEqual([])
+})
+
+describe('the gaps of a line', () => {
+  const c = scenario({ masters: 1, workers: 1, ingress: true })
+  const { type } = workstationAt(c)
+  beforeAll(() => c.boot())
+
+  function gapsOf(line: string): string[] {
+    const { gaps } = c.sim.causes
+    const before = gaps.reachedCount
+    type(line)
+    c.advance(seconds(10))
+    const entries = gaps.since(before).filter(({ action }) => action !== undefined)
+    return [...new Set(entries.map(({ handling, kind, name }) => `${handling} ${kind} ${name}`))]
+  }
+
+  const withSource = (url: string, command: string) =>
+    `echo 'deb ${url} /' > /etc/apt/sources.list.d/kubernetes.list; ${command}`
+  const repository = (minor: string) => `https://pkgs.k8s.io/core:/stable:/v${minor}/deb/`
+
+  it.each([
+    ['iptables -F 2>/dev/null', 'refused option iptables -F'],
+    ['crictl runp pod.json', 'refused program crictl runp'],
+    ['crictl ps -v', 'ignored option -v'],
+    ['etcdctl user list', 'refused program etcdctl user'],
+    ['systemctl edit kubelet', 'refused program systemctl edit'],
+    ['kubeadm upgrade diff', 'refused program kubeadm upgrade diff'],
+    ['kubeadm reset phase preflight -f', 'refused program kubeadm reset phase'],
+    ['kubeadm upgrade apply v1.36.4 --dry-run', 'refused option --dry-run'],
+    ['apt-get install -y kubeadm=1.36.1-1.1', 'refused package kubeadm=1.36.1-1.1'],
+    [
+      withSource(repository('1.35'), 'apt-get update; apt-get install -y kubeadm=1.35.0-1.1'),
+      'refused package the packages of Kubernetes v1.35',
+    ],
+    [
+      withSource('https://example.com/apt', 'apt-get update'),
+      'ignored package the repository https://example.com/apt',
+    ],
+  ])('has one for %s', (line, gap) => {
+    expect(gapsOf(`ssh master-1 "${line}"`)).toEqual([gap])
+  })
+
+  it.each([
+    'kubeadm upgarde',
+    'kubeadm token list --patches x',
+    'systemctl strat kubelet',
+    'etcdctl gte key',
+    withSource('https://apt.kubernetes.io/', 'apt-get update'),
+    withSource(repository('1.36'), 'apt-get update; apt-get install -y kubeadm=1.35.0-1.1'),
+  ])('has none for %s, which really fails', (line) => {
+    expect(gapsOf(`ssh master-1 "${line}"`)).toEqual([])
+  })
+
+  it('has what a component ignores or refuses later', () => {
+    const annotation = 'nginx.ingress.kubernetes.io/enable-modsecurity=true'
+    expect(
+      gapsOf(`kubectl create ingress web --class=nginx --rule=/=web:80 --annotation ${annotation}`),
+    ).toEqual(['ignored field enable-modsecurity'])
+    const spec = { volumes: [{ name: 'data', rbd: { monitors: ['a'], image: 'b' } }] }
+    const mount = { name: 'db', image: 'nginx', volumeMounts: [{ name: 'data', mountPath: '/d' }] }
+    const overrides = JSON.stringify({ spec: { ...spec, containers: [mount] } })
+    expect(gapsOf(`kubectl run db --image=nginx --overrides='${overrides}'`)).toContain(
+      'refused field rbd',
+    )
+  })
+})
