@@ -35,14 +35,14 @@ import type { StartupProfile } from './startup-profiles'
  * counts as out of memory.
  */
 const retainedBytesMax = 64 * 2 ** 20
+const startupGapsMax = 10
 
 export interface ComputerOwner extends NetworkOwner {
   /** The container's cgroup. Undefined for a pause container, whose memory doesn't count. */
   readonly memory: MemoryCgroup | undefined
   /** The wall-clock time at which the container started. */
   readonly startedAt?: Micros
-  /** Records that a generic substitute has run in place of an unknown program. */
-  noteGuess(): void
+  recordGuessedProgram(gap: Gap): void
 }
 
 /**
@@ -54,6 +54,12 @@ export interface Replay {
   readonly now: Micros
   /** How far the container's replayed startup is still behind the simulation's clock. */
   readonly left: Micros
+}
+
+export function recordContainerGap({ host, sandbox, config }: ContainerOptions, gap: Gap): string {
+  const { causes, self } = host.machine
+  const pod = `${sandbox.config.namespace}/${sandbox.config.name}`
+  return causes.gaps.add(gap, { machine: self.machine, pod, image: config.image })
 }
 
 /**
@@ -78,6 +84,8 @@ export class ContainerComputer implements Computer {
   #hasReadHostname = false
   /** The paths of the accessed config volumes. Undefined if none. */
   #accessedMounts: Set<string> | undefined
+  /** The first gaps that the programs have reached, for the startup profile. */
+  #gaps: readonly Gap[] = []
   /** When a program last woke from a sleep, on the monotonic clock. */
   #lastWakeAt: Micros = 0
   /**
@@ -186,7 +194,7 @@ export class ContainerComputer implements Computer {
     if (this.#processes) return this.#processes
     const run = (process: RunningProcess) => {
       process.exited.onDone((code) => {
-        this.#fallback?.noteExit(process.program, code)
+        this.#fallback?.noteExit(process, code)
         this.#network?.closeAll(process.pid)
         this.#owner.memory?.charge(process.pid, Number.NEGATIVE_INFINITY)
       })
@@ -240,7 +248,8 @@ export class ContainerComputer implements Computer {
       layerSpace: writableLayers(host.machine.host).newSpace(this.#options.id),
       memory: this.#owner.memory,
       imageFiles,
-      onMissing: isPartial(image) ? (path) => this.fallback.noteMissingFile(path) : undefined,
+      onMissing: (path) =>
+        (isPartial(image) ? this.fallback : this.#fallback)?.noteMissingFile(path),
       onMountAccess: (path) => {
         this.#accessedMounts ??= new Set()
         this.#accessedMounts.add(path)
@@ -319,7 +328,7 @@ export class ContainerComputer implements Computer {
     const ports = listeners.map(({ port, protocol, pid }) => ({ port, protocol, pid }))
     const allocatedBytes = this.#owner.memory?.allocatedBytes ?? 0
     const accessedMounts = this.#accessedMounts ?? new Set()
-    return { after: opened.last - start, ports, allocatedBytes, accessedMounts }
+    return { after: opened.last - start, ports, allocatedBytes, accessedMounts, gaps: this.#gaps }
   }
 
   /**
@@ -383,20 +392,13 @@ export class ContainerComputer implements Computer {
   }
 
   recordGap(gap: Gap): string {
+    if (this.#gaps.length < startupGapsMax) this.#gaps = [...this.#gaps, gap]
     // A replayed startup reaches the gaps of the first one again.
-    if (this.#replay) return gap.notice
-    const { machine: env } = this.#options.host
-    const { namespace, name } = this.#options.sandbox.config
-    const place = {
-      machine: env.self.machine,
-      pod: `${namespace}/${name}`,
-      image: this.#config.image,
-    }
-    return env.causes.gaps.add(gap, place)
+    return this.#replay ? gap.notice : recordContainerGap(this.#options, gap)
   }
 
-  noteGuess(): void {
-    this.#owner.noteGuess()
+  recordGuessedProgram(gap: Gap): void {
+    this.#owner.recordGuessedProgram(gap)
   }
 
   onException(name: string, error: unknown): string {

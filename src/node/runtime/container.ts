@@ -2,8 +2,9 @@ import type { ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 import { type Bytes, textOf } from '../../std/bytes'
+import type { Gap } from '../../std/gap'
 import { root } from '../../userland/files/user'
-import { isPartial } from '../../userland/images/image'
+import { isPartial, standInGap } from '../../userland/images/image'
 import type { Executable } from '../../userland/shell/execute'
 import type { CompletionContext } from '../../userland/shell/language/typing/completion-context'
 import type { PidNamespace } from '../../userland/shell/process-table'
@@ -11,7 +12,7 @@ import type { RunningProcess } from '../../userland/shell/running-process'
 import { signalNamed } from '../../userland/shell/signals'
 import { argvOf } from './command'
 import { Component, type ProcessProgramFactory } from './component'
-import { type ComputerOwner, ContainerComputer } from './container-computer'
+import { type ComputerOwner, ContainerComputer, recordContainerGap } from './container-computer'
 import type { LineText } from './container-logs'
 import type { ContainerOptions } from './container-options'
 import type { BehaviorSource, ContainerExit, State } from './container-state'
@@ -122,8 +123,12 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
     return this.#isTerminating
   }
 
-  noteGuess(): void {
+  recordGuessedProgram(gap: Gap): void {
+    const { image, config } = this.#options
     this.#isGuess = true
+    // The start has recorded an unknown image. A built one is a stand-in only from here on.
+    if (!image.guess) this.#computer.recordGap(gap)
+    else if (image.built) this.#computer.recordGap(standInGap(config.image))
   }
 
   get workingSetBytes(): number {
@@ -252,7 +257,8 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
    * Starts the container without running its programs: only opens its ports, after the delay that
    * was recorded for an identical container.
    */
-  #startDeferred({ after, ports, allocatedBytes }: StartupProfile): void {
+  #startDeferred({ after, ports, allocatedBytes, gaps }: StartupProfile): void {
+    for (const gap of gaps) recordContainerGap(this.#options, gap)
     const { host, sockets, sandbox, id } = this.#options
     const { id: sandboxId, ip: address } = sandbox
     this.#state = { kind: 'deferred', arePortsOpen: false }
@@ -306,6 +312,8 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
         return undefined
       }
     }
+    if (image.guess && !image.built && !image.isUserDescribed)
+      recordContainerGap(this.#options, standInGap(config.image))
     // A stated behavior belongs to the pod, so no other container's startup can stand for it.
     const canIdle = !config.stdin && !config.tty && !config.callScope?.().behavior
     // A container that shares its PID namespace can't defer its startup, because other containers
@@ -510,9 +518,9 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
     if (image.isStandIn) return successfulExec()
     if (!isPartial(image)) return execSync(start, options)
     const { fallback } = this.#computer
-    const { gapCount } = fallback
+    const { missCount } = fallback
     return execSync(start, options, () => {
-      const notice = fallback.overrideProbe(command, gapCount, this.#isGuess)
+      const notice = fallback.overrideProbe(command, missCount, this.#isGuess)
       if (notice) this.emit('stderr', notice)
       return notice !== undefined
     })
@@ -531,9 +539,9 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
     if (!started.ok) return started.why
     const { streams } = started
     const { fallback } = this.#computer
-    const { gapCount } = fallback
+    const { missCount } = fallback
     started.process.exited.onDone((code) => {
-      const notice = code === 0 ? '' : fallback.explainFailure(gapCount)
+      const notice = code === 0 ? '' : fallback.explainFailure(missCount)
       if (notice) session.emit(request.tty ? 'stdout' : 'stderr', notice)
       session.exited.resolve(code)
     })

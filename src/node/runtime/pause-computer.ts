@@ -14,7 +14,7 @@ const config: ContainerConfig = {
   annotations: {},
 }
 const ignore = () => {}
-const noopOwner = { memory: undefined, wake: ignore, noteGuess: ignore, log: ignore }
+const noopOwner = { memory: undefined, wake: ignore, recordGuessedProgram: ignore, log: ignore }
 const user = { uid: 65_535, gid: 65_535 }
 const nullOutput = outputTo(() => {})
 

@@ -1,5 +1,6 @@
 import { basePrograms } from '../../userland/images/bases/programs'
 import type { Image } from '../../userland/images/image'
+import { kubectl } from '../../userland/images/servers/kubectl'
 import type { Program } from '../../userland/shell/process'
 import { filePrograms } from '../../userland/shell/programs/files'
 import { networkPrograms } from '../../userland/shell/programs/network'
@@ -16,11 +17,15 @@ export const programs: { readonly [name: string]: Program } = {
   ...textPrograms,
 }
 
+const clusterPrograms: typeof programs = { kubectl }
+
 /**
  * Returns the program with this name in an image: the image's own, its base image's, or a common
  * one. Undefined if there is none.
  */
 export function findProgram({ programs: own, system }: Image, name: string): Program | undefined {
   const base = system && basePrograms[system]
-  return [own, base, programs].find((list) => list && Object.hasOwn(list, name))?.[name]
+  return [own, base, programs, clusterPrograms].find((list) => list && Object.hasOwn(list, name))?.[
+    name
+  ]
 }

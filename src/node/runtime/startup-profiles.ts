@@ -1,5 +1,6 @@
 import { semanticEqual } from '../../api/machinery/semantic-equal'
 import type { Micros } from '../../sim/time'
+import type { Gap } from '../../std/gap'
 import type { Image } from '../../userland/images/image'
 import type { ContainerConfig, Mount } from './cri'
 import type { Listener } from './network/sockets'
@@ -16,6 +17,8 @@ export interface StartupProfile {
   readonly allocatedBytes: number
   /** The container-specific mounts that the server accessed while starting. */
   readonly accessedMounts: ReadonlySet<string>
+  /** The gaps that the server reached while starting. */
+  readonly gaps: readonly Gap[]
 }
 
 /** A container that ran its startup, and whose profile identical containers can reuse. */

@@ -1,17 +1,23 @@
 // What a container does when it is asked for something that its image's description doesn't cover.
+
 import { type Task, wait } from '../../sim/task'
 import { millis } from '../../sim/time'
+import { refusedGap } from '../../std/gap'
 import type { Computer, Fallback, Process, Program } from '../shell/process'
 import { type Image, isPartial } from './image'
 import { bindsLoopback } from './servers/bind-options'
 import { timeUntilStart, withCalls } from './servers/calls'
+import { assumedGap, printGap, skippedGap } from './servers/gaps'
 import { guess } from './servers/guess'
-import { guessedPorts, guessedService, guessNotice } from './servers/guessed-service'
+import { guessedPorts, guessedService } from './servers/guessed-service'
+import { kubectl } from './servers/kubectl'
 
 /** How long a guessed command runs, so that a loop around it doesn't spin. */
 const commandTime = millis(20)
 /** The directories that are empty in an image, or that the runtime provides. */
 const runtimeDirectories = ['/dev', '/proc', '/sys', '/tmp', '/run/secrets', '/var/run/secrets']
+/** Matches the paths at which a package may have installed a file. */
+const packagePath = /^\/(etc|lib|opt|s?bin|usr|var\/(lib|log|www))\//
 /** Matches the last statement of a script that fails whatever the image contains. */
 const constantFailure = /^((\/usr)?(\/bin\/)?false|exit [1-9]\d*)$/
 /** Matches the start of a loop whose condition reads a command's output. */
@@ -28,9 +34,16 @@ function failsUnconditionally(args: readonly string[]): boolean {
   return constantFailure.test(last) && !statements.some((text) => /\b(exit|exec)\b/.test(text))
 }
 
+const missingFileGap = (path: string) =>
+  refusedGap(
+    'operand',
+    path,
+    'kubarium: this image is only partly simulated, so the real one may have more files.\n',
+  )
+
 export interface FallbackContext {
   readonly image: Image
-  readonly computer: Pick<Computer, 'program' | 'declared'>
+  readonly computer: Pick<Computer, 'program'> & Partial<Computer>
   /** The mount points of ConfigMaps and Secrets, whose files don't come from the image. */
   readonly configDirectories: readonly string[]
 }
@@ -41,12 +54,15 @@ export class ImageFallback implements Fallback {
   /** The container's init process, which isn't PID 1 if the pod shares its PID namespace. */
   initPid = 1
   /** How often the container has needed a program or a file that the description lacks. */
-  gapCount = 0
-  /** The value of `gapCount` when one of the image's own programs last failed. */
-  #gapCountAtFailure = 0
+  missCount = 0
+  /** The value of `missCount` when one of the image's own programs last failed. */
+  #missCountAtFailure = 0
   /** The start script's latest guessed command, which may be its server. Undefined if it has none. */
   #scriptGuess: Process | undefined
   #hasOverriddenProbe = false
+  #hasPackages = false
+  /** The latest file that wasn't found but may exist in the real image, and its reader. */
+  #missingFile: { readonly path: string; readonly pid: number | undefined } | undefined
   /** The command line that was guessed last, and how many times in a row. */
   #lastGuess = { line: '', count: 0 }
 
@@ -75,25 +91,42 @@ export class ImageFallback implements Fallback {
     const name = path.slice(path.lastIndexOf('/') + 1)
     const program = this.#context.computer.program(name)
     if (!program) return this.unknownProgram
-    return function* (process) {
-      yield* process.errors.write(guessNotice(`this image has ${name}`))
-      return yield* program(process)
-    }
+    return (process) => this.#runAssumed(process, name, program)
+  }
+
+  *#runAssumed(process: Process, name: string, program: Program): Task<number> {
+    yield* printGap(process, assumedGap('program', name, `this image has ${name}`))
+    const code = yield* program(process)
+    this.noteExit({ program, pid: process.pid }, code)
+    return code
   }
 
   noteMissingFile(path: string): boolean {
     const mayExist = this.#mayExist(path)
-    if (mayExist) this.gapCount++
+    if (mayExist) this.missCount++
+    if (mayExist || (this.#hasPackages && packagePath.test(path))) {
+      const { files, processes } = this.#context.computer
+      const isOnVolume = files?.mounts.some(({ at }) => at !== '' && path.startsWith(`${at}/`))
+      if (!isOnVolume) this.#missingFile = { path, pid: processes?.current?.pid }
+    }
     return mayExist
   }
 
-  notePlaceholderResponse(): void {
-    this.gapCount++
+  notePackage(): void {
+    this.#hasPackages = true
   }
 
-  /** Records a process's exit. If a described program fails, earlier gaps excuse nothing. */
-  noteExit(program: Program, code: number): void {
-    if (code !== 0 && this.#isDescribed(program)) this.#gapCountAtFailure = this.gapCount
+  notePlaceholderResponse(): void {
+    this.missCount++
+  }
+
+  /** Records a process's exit. If a described program fails, earlier misses excuse nothing. */
+  noteExit({ program, pid }: { program: Program; pid: number }, code: number): void {
+    const path = this.#missingFile?.pid === pid ? this.#missingFile.path : undefined
+    if (path) this.#missingFile = undefined
+    if (code === 0) return
+    if (this.#isDescribed(program)) this.#missCountAtFailure = this.missCount
+    else if (path && code < signalCodeBase) this.#context.computer.recordGap?.(missingFileGap(path))
   }
 
   /**
@@ -107,16 +140,16 @@ export class ImageFallback implements Fallback {
     isTask = false,
   ): Program | undefined {
     // Even in a complete image, a Job's script may need the output file of a guessed command.
-    const mayHaveGap = this.isPartial || this.#context.computer.declared?.isBatch
-    if (!mayHaveGap || this.#isDescribed(program) || program === this.unknownProgram)
-      return undefined
+    const mayMiss = this.isPartial || this.#context.computer.declared?.isBatch
+    if (!mayMiss || this.#isDescribed(program) || program === this.unknownProgram) return undefined
     if (code > signalCodeBase || failsUnconditionally(args)) return undefined
-    const isCausedByGap = code === 0 ? this.#scriptGuess && !isTask : this.#hasGapSince(0)
-    if (!isCausedByGap) return undefined
+    const isCausedByMiss = code === 0 ? this.#scriptGuess && !isTask : this.#hasMissSince(0)
+    if (!isCausedByMiss) return undefined
     const command = this.#scriptGuess
     return function* (process) {
       const outcome = isTask ? 'succeeds' : 'keeps running'
-      yield* process.errors.write(guessNotice(`the command ${outcome} with the real image's files`))
+      const assumption = `the command ${outcome} with the real image's files`
+      yield* printGap(process, assumedGap('program', args[0] ?? '', assumption))
       return yield* guess(process, command)
     }
   }
@@ -128,29 +161,32 @@ export class ImageFallback implements Fallback {
    */
   overrideProbe(
     command: readonly string[],
-    gapCountBefore: number,
+    missCountBefore: number,
     isServerGuessed: boolean,
   ): string | undefined {
     if (failsUnconditionally(command)) return undefined
     const isUnknowable = isServerGuessed && !this.#context.image.isUserDescribed
-    if (!isUnknowable && !this.#hasGapSince(gapCountBefore)) return undefined
+    if (!isUnknowable && !this.#hasMissSince(missCountBefore)) return undefined
     if (this.#hasOverriddenProbe) return ''
     this.#hasOverriddenProbe = true
-    return guessNotice("the container's probes and hooks succeed with the real image")
+    const assumption = "the container's probes and hooks succeed with the real image"
+    return this.#context.computer.recordGap?.(assumedGap('program', command.join(' '), assumption))
   }
 
   /** Returns the line for a user whose command may have failed only in the simulation, or ''. */
-  explainFailure(gapCountBefore: number): string {
-    if (!this.isPartial || !this.#hasGapSince(gapCountBefore)) return ''
-    return 'kubarium: this image is only partly simulated, so the real one may have more files.\n'
+  explainFailure(missCountBefore: number): string {
+    if (!this.isPartial || !this.#hasMissSince(missCountBefore)) return ''
+    return missingFileGap('').notice
   }
 
   #isDescribed(program: Program): boolean {
-    return Object.values(this.#context.image.programs ?? {}).includes(program)
+    return (
+      program === kubectl || Object.values(this.#context.image.programs ?? {}).includes(program)
+    )
   }
 
-  #hasGapSince(gapCountBefore: number): boolean {
-    return this.gapCount > Math.max(gapCountBefore, this.#gapCountAtFailure)
+  #hasMissSince(missCountBefore: number): boolean {
+    return this.missCount > Math.max(missCountBefore, this.#missCountAtFailure)
   }
 
   #mayExist(path: string): boolean {
@@ -160,26 +196,29 @@ export class ImageFallback implements Fallback {
   }
 
   *#runCommand(process: Process): Task<number> {
-    this.gapCount++
+    this.missCount++
     if (this.isPartial && this.#isPartOfScript(process)) {
       if (!this.#scriptGuess) this.#openPorts(process)
       this.#scriptGuess = process
     }
-    yield* process.errors.write(guessNotice(`${process.args[0]} succeeds. It isn't simulated`))
+    const [name = ''] = process.args
+    yield* printGap(process, skippedGap('program', name, `${name} succeeds. It isn't simulated`))
     yield* wait(process.computer.sleep(commandTime))
     yield* this.#endEndlessWait(process)
     return 0
   }
 
   /** Ends a Job's or an init container's script that polls a guessed command for its output. */
-  *#endEndlessWait({ computer, args, errors }: Process): Task<void> {
+  *#endEndlessWait(process: Process): Task<void> {
+    const { computer, args } = process
     const line = args.join(' ')
     const count = line === this.#lastGuess.line ? this.#lastGuess.count + 1 : 1
     this.#lastGuess = { line, count }
     if (count < repeatedGuessesMax || !computer.declared?.isBatch) return
     const init = computer.processes.find(this.initPid)
     if (!init?.args.some((arg) => outputLoop.test(arg))) return
-    yield* errors.write(guessNotice(`the script succeeds with the real output of ${args[0]}`))
+    const assumption = `the script succeeds with the real output of ${args[0]}`
+    yield* printGap(process, assumedGap('program', line, assumption))
     init.exit(0)
   }
 
@@ -195,7 +234,8 @@ export class ImageFallback implements Fallback {
   /** Opens the pod's ports for a script, which may have started its server in the background. */
   #openPorts(process: Process): void {
     const { computer, args } = process
-    computer.noteGuess?.()
+    const [name = ''] = args
+    computer.recordGuessedProgram?.(assumedGap('program', name, `${name} opens the pod's ports`))
     const named = guessedPorts(computer, args)
     const others = named.length > 0 ? (computer.declared?.servicePorts ?? []) : []
     for (const port of new Set([...named, ...others])) {

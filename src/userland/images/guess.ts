@@ -6,12 +6,17 @@ import { imageTree, once } from './bases/base'
 import { debian } from './bases/debian'
 import type { Image } from './image'
 import { replaceProcess } from './servers/execute'
+import { assumedGap, printGap } from './servers/gaps'
 import { guess } from './servers/guess'
-import { describedProgramName, guessNotice } from './servers/guessed-service'
+import { describedProgramName } from './servers/guessed-service'
 
 const entrypoint = '/usr/local/bin/server'
 const base = debian()
 const files = once(() => imageTree({ [entrypoint.slice(1)]: newProgram('guess') }, base.files()))
+
+/** Matches an image that is named after kubectl, which is then its likely entrypoint. */
+const kubectlImage = /(^|[/-])kubectl([:@][^/]*)?$/
+const ownCommand = /^(.*\/)?((ba)?sh|kubectl|sleep|tail|cat)$/
 
 /** Names of programs that are more likely a subcommand of the image's own entrypoint. */
 const subcommands: ReadonlySet<string> = new Set(
@@ -30,8 +35,16 @@ function isCommand({ computer, files, variables }: Process, word: string): boole
 function* guessEntrypoint(process: Process): Task<number> {
   const [name, ...args] = process.args
   const isUnknown = name === entrypoint && !process.computer.program(describedProgramName)
-  if (!isUnknown || !isCommand(process, args[0] ?? '')) return yield* guess(process)
-  yield* process.errors.write(guessNotice('this image runs its arguments as a command'))
+  const [first = ''] = args
+  if (
+    isUnknown &&
+    kubectlImage.test(process.computer.declared?.image ?? '') &&
+    !ownCommand.test(first)
+  )
+    return yield* replaceProcess(process, ['kubectl', ...args])
+  if (!isUnknown || !isCommand(process, first)) return yield* guess(process)
+  const assumption = 'this image runs its arguments as a command'
+  yield* printGap(process, assumedGap('program', first, assumption))
   return yield* replaceProcess(process, args)
 }
 

@@ -1,3 +1,4 @@
+import { type Gap, guessedGap } from '../../std/gap'
 import type { Directory } from '../files/node'
 import type { Program } from '../shell/process'
 import type { BaseSystem } from './bases/base'
@@ -83,3 +84,7 @@ export function isUserKnown({ user, isComplete, guess, repository }: Image): boo
 
 /** Whether the real image may have programs, files and ports that its description lacks. */
 export const isPartial = ({ isComplete, guess }: Image): boolean => !isComplete || guess === true
+
+/** The gap of an unknown image, named as the user wrote it. */
+export const standInGap = (name: string): Gap =>
+  guessedGap('image', name, `Kubarium doesn't know the image ${name}, so a stand-in runs`)

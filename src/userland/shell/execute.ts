@@ -41,7 +41,7 @@ export const machineProgramPrefix = 'machine/'
 
 /**
  * Resolves a command to a program as `execvp` does: a name without a slash is searched for in PATH.
- * If the command is missing from a partly described image, returns its stand-in.
+ * If the command is missing from a partly described image, returns a guess for it.
  */
 export function findExecutable(
   computer: Computer,
@@ -51,10 +51,10 @@ export function findExecutable(
 ): ExecutableResult {
   const found = findInstalled(computer, files, variables, args)
   if (!found.ok && found.missing) computer.noteMissingProgram?.(found.missing)
-  return found.ok || found.code !== 127 ? found : (standIn(computer, files, args) ?? found)
+  return found.ok || found.code !== 127 ? found : (guessFor(computer, files, args) ?? found)
 }
 
-function standIn(
+function guessFor(
   { fallback }: Computer,
   { cwd }: UserFiles,
   args: readonly string[],
@@ -137,5 +137,5 @@ function scriptAt(computer: Computer, files: UserFiles, script: Script): Executa
   }
   const argv = [interpreter, ...(option ? [option] : []), path, ...args.slice(1)]
   const found = executableAt(computer, files, interpreter, argv, depth + 1)
-  return found.ok || found.code !== 127 ? found : (standIn(computer, files, argv) ?? found)
+  return found.ok || found.code !== 127 ? found : (guessFor(computer, files, argv) ?? found)
 }

@@ -3,7 +3,7 @@ import type { LazyModule } from '../../sim/lazy-module'
 import type { Future, Task } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../std/bytes'
-import type { GapRecorder } from '../../std/gap'
+import type { Gap, GapRecorder } from '../../std/gap'
 import type { FileSystem, UserFiles } from '../files/file-system'
 import type { LinuxKernel } from '../linux/kernel'
 import type { Download } from '../net/download'
@@ -115,10 +115,10 @@ export interface Computer extends GapRecorder {
   /** Undefined unless this is a stand-in's container, in a cluster with calls. */
   readonly standIn?: StandIn | undefined
   /**
-   * Records that an unknown program has started, so that its simulated behavior from here on is a
-   * guess.
+   * Records the gap of an unknown program that has started, and marks the container's behavior from
+   * here on as a guess. Undefined outside containers.
    */
-  noteGuess?(): void
+  recordGuessedProgram?(gap: Gap): void
   /** The guesses for what the container's image doesn't describe. Undefined on a machine. */
   readonly fallback?: Fallback | undefined
 }
@@ -140,10 +140,12 @@ export interface Fallback {
   readonly initPid: number
   /** Stands in for a program that the image has, but that isn't simulated. */
   readonly unknownProgram: Program
-  /** Returns the stand-in for a name or an absolute path. Undefined if the real image lacks it too. */
+  /** Returns the guess for a name or an absolute path. Undefined if the real image lacks it too. */
   missingProgram(path: string): Program | undefined
   /** Records that a file was not found. Returns whether the real image may have it. */
   noteMissingFile(path: string): boolean
+  /** Records that a package was installed, of whose files only programs exist here. */
+  notePackage(): void
   /** Records that a placeholder has responded, where the real server may have sent more. */
   notePlaceholderResponse(): void
 }

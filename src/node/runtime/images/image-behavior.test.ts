@@ -426,3 +426,31 @@ it("fails on bash's words only where sh is known to be dash", () => {
   const codeOf = (i: number) => state(api, `sh-${i}`)?.state?.terminated?.exitCode
   expect(rows.map(([image, text], i) => [image, text, codeOf(i)])).toEqual(rows)
 })
+
+describe('the gap record', () => {
+  const gapsOf = (image: string, container: object) => {
+    const { api } = cluster()
+    run(api, 'p', { restartPolicy: 'Never', containers: [{ name: 'c', image, ...container }] })
+    api.advance(seconds(30))
+    return api.sim.causes.gaps.since().map((gap) => `${gap.handling} ${gap.kind} ${gap.name}`)
+  }
+  const install = 'apt-get update; apt-get install -y marigold'
+
+  it.each([
+    [unknown, {}, [`guessed image ${unknown}`]],
+    [unknown, script('echo a'), [`guessed image ${unknown}`]],
+    [unknown, script('migrate; exit 3'), [`guessed image ${unknown}`, 'refused program migrate']],
+    [partial, { command: ['id'] }, []],
+    [partial, script('curl -V; exit 3'), ['guessed program curl']],
+    [partial, script('cat /opt/a; exit 3'), ['refused operand /opt/a']],
+    ['ubuntu', script('cat /etc/marigold.conf'), []],
+    [
+      'ubuntu',
+      script(`${install}; cat /etc/marigold.conf`),
+      ['guessed package marigold', 'refused operand /etc/marigold.conf'],
+    ],
+    ['nginx', {}, []],
+  ])('of %s with %j has %j', (image, container, gaps) => {
+    expect(gapsOf(image, container)).toEqual(gaps)
+  })
+})

@@ -1,6 +1,7 @@
 import { bytesOf } from '../../../std/bytes'
 import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
+import { recordPlaceholder } from '../servers/gaps'
 
 /** The speed of a PHP loop: the million square roots of `hpa-example` take 100 ms. */
 const iterationsPerMicro = 10
@@ -29,6 +30,7 @@ export function renderPhpPage(process: Process, text: string, version: string): 
       )
       .join('')
   })
+  if (cpuTime === 0 && text.includes('<?')) recordPlaceholder(computer)
   const headers = { 'X-Powered-By': `PHP/${version}`, 'Content-Type': 'text/html; charset=UTF-8' }
   return { status: 200, headers, body: bytesOf(body), cpuTime }
 }

@@ -1,13 +1,16 @@
 // WordPress: the installer, a front page with comments, and the image's entrypoint. Everything that
 // the site shows comes from its MySQL database.
+
 import { Future, type Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
+import { refusedGap } from '../../../std/gap'
 import { errorText } from '../../files/errno'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { queryMysql } from '../mysql/connector'
 import { changeOwnerRecursively, makeDirectories } from '../servers/data-files'
 import { replaceProcess } from '../servers/execute'
+import { recordPlaceholder } from '../servers/gaps'
 import { escapeHtml, queryOf } from '../servers/http'
 import { readEnvOrFile } from '../servers/secret'
 import { findEndpoint } from '../servers/unix-socket'
@@ -101,11 +104,11 @@ function query(
 const sitePage =
   (
     sqlOf: (request: HttpRequest) => string,
-    respond: (result: SqlResponse, request: HttpRequest) => HttpResponse,
+    respond: (result: SqlResponse, request: HttpRequest, process: Process) => HttpResponse,
   ): PhpScript =>
   (process, request) =>
     query(process, sqlOf(request), (result) =>
-      result.fault ? redirect(request, '/wp-admin/install.php') : respond(result, request),
+      result.fault ? redirect(request, '/wp-admin/install.php') : respond(result, request, process),
     )
 
 const frontPage = sitePage(
@@ -127,13 +130,20 @@ const frontPage = sitePage(
 
 const adminPage = sitePage(
   () => siteQuery,
-  () => errorPage("The dashboard isn't simulated.", 501),
+  (_result, { path }, { computer }) =>
+    errorPage(
+      computer.recordGap(refusedGap('operand', path, "The dashboard isn't simulated.")),
+      501,
+    ),
 )
 
 /** Probes request this page, so it responds with 200. */
 const loginPage = sitePage(
   () => siteQuery,
-  () => page('Log In', "<p>The login isn't simulated.</p>"),
+  (_result, request, { computer }) => {
+    recordPlaceholder(computer, request)
+    return page('Log In', `<p>The login isn't simulated.</p>`)
+  },
 )
 
 const saveComment = sitePage(

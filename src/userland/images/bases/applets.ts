@@ -1,4 +1,5 @@
 import type { Task } from '../../../sim/task'
+import { refusedGap } from '../../../std/gap'
 import type { Process } from '../../shell/process'
 import { applets } from './applet-names'
 
@@ -32,9 +33,8 @@ export function* busyboxProgram(process: Process): Task<number> {
   const program = allApplets.has(name) ? computer.program(name === 'sh' ? 'ash' : name) : undefined
   if (!program) {
     const isApplet = allApplets.has(name)
-    yield* errors.write(
-      `${name}: ${isApplet ? "Kubarium doesn't simulate this applet" : 'applet not found'}\n`,
-    )
+    const gap = refusedGap('program', name, "Kubarium doesn't simulate this applet")
+    yield* errors.write(`${name}: ${isApplet ? computer.recordGap(gap) : 'applet not found'}\n`)
     return isApplet ? 126 : 127
   }
   return yield* process.exec({ program, args: appletArgs, variables, files, input, output, errors })

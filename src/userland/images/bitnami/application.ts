@@ -1,6 +1,6 @@
 // The layout that Bitnami's images share. They run as UID 1001, keep programs under `/opt/bitnami`
 // and data under `/bitnami`, and start through `entrypoint.sh`, `setup.sh` and `run.sh`.
-import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
+import { ignoredOptions } from '../../../api/machinery/not-simulated'
 import type { Task } from '../../../sim/task'
 import type { FileList } from '../../files/build'
 import { newDirectory, newProgram } from '../../files/node'
@@ -89,8 +89,11 @@ function runScript(application: BitnamiApplication): Program {
     if (!command) return 1
     const ignored = setup.unreadVariables().filter((variable) => !(variable in variables))
     const unread = readConfigFiles(process.files, unreadDirectories).map(({ path }) => path)
-    const notices = [notSimulatedNotice(ignored, 'variable'), notSimulatedNotice(unread, 'file')]
-    for (const notice of notices) if (notice) yield* setup.log('WARN', notice)
+    const gaps = [
+      ignoredOptions(ignored, 'variable', 'field'),
+      ignoredOptions(unread, 'file', 'operand'),
+    ]
+    for (const gap of gaps) if (gap) yield* setup.log('WARN', process.computer.recordGap(gap))
     yield* setup.log('INFO', `** ${title} setup finished! **`)
     yield* setup.log('INFO', `** Starting ${title} **`)
     return yield* replaceProcess(process, [...command, ...process.args.slice(1)])

@@ -5,7 +5,7 @@ import type { HttpResponse } from '../../net/network'
 import type { Program } from '../../shell/process'
 import { fileServer } from '../servers/file-server'
 import { Server, simulateStartup } from '../servers/server'
-import { caddyfileNotices } from './support'
+import { caddyfileGaps } from './support'
 
 interface Site {
   readonly port: number
@@ -66,8 +66,8 @@ export function caddyOf(version: string): Program {
     yield* simulateStartup(process, 12, 60)
     yield* process.errors.write(log('info', '', 'using config from file'))
     const caddyfile = textOf(read.value)
-    for (const notice of caddyfileNotices(caddyfile)) {
-      yield* process.errors.write(log('warn', '', notice))
+    for (const gap of caddyfileGaps(caddyfile)) {
+      yield* process.errors.write(log('warn', '', process.computer.recordGap(gap)))
     }
     const server = new Server(process)
     for (const site of parseCaddyfile(caddyfile)) {

@@ -1,5 +1,7 @@
 // The parts of a Caddyfile that the simulated Caddy accepts but doesn't simulate.
-import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
+
+import { ignoredOptions } from '../../../api/machinery/not-simulated'
+import type { Gap } from '../../../std/gap'
 
 /** The simulated directives, each with the number of arguments that it reads after its matcher. */
 const argumentCounts = new Map([
@@ -22,8 +24,8 @@ function directivesIn(caddyfile: string): readonly (readonly string[])[] {
     .filter((words) => !redundantLines.includes(words.join(' ')))
 }
 
-/** Returns the notices for the directives and the request matchers that have no effect. */
-export function caddyfileNotices(caddyfile: string): readonly string[] {
+/** Returns the gaps of the directives and the request matchers that have no effect. */
+export function caddyfileGaps(caddyfile: string): readonly Gap[] {
   const directives: string[] = []
   const matchers: string[] = []
   for (const [name = '', ...words] of directivesIn(caddyfile)) {
@@ -39,7 +41,7 @@ export function caddyfileNotices(caddyfile: string): readonly string[] {
     }
   }
   return [
-    notSimulatedNotice(directives, 'directive'),
-    notSimulatedNotice(matchers, 'matcher'),
-  ].filter((notice) => notice !== undefined)
+    ignoredOptions(directives, 'directive', 'field'),
+    ignoredOptions(matchers, 'matcher', 'field'),
+  ].filter((gap) => gap !== undefined)
 }

@@ -1,8 +1,11 @@
 // Pod networks, whose init containers copy a CNI plugin and its configuration to the node.
 // `flanneld` runs as a simulation process, in `src/add-ons/flannel`. Calico's agents are guesses.
+
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
+import { ignoredGap } from '../../../std/gap'
 import { errorText } from '../../files/errno'
+import { reportGap } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { alpine } from '../bases/alpine'
 import { programsIn } from '../bases/base'
@@ -32,8 +35,13 @@ function* installCalico(process: Process): Task<number> {
     '/calico.conf',
     bytesOf(template.replace(/__(\w+?)__/g, (_, name) => values.get(name) ?? '')),
   )
-  yield* process.reportError(
-    "Kubarium doesn't simulate Calico's IP pools, routing and own policies. Pods get addresses from their node's pod CIDR, and NetworkPolicies apply.",
+  yield* reportGap(
+    process,
+    ignoredGap(
+      'program',
+      'Calico',
+      "Kubarium doesn't simulate Calico's IP pools, routing and own policies. Pods get addresses from their node's pod CIDR, and NetworkPolicies apply.",
+    ),
   )
   const name = variables.get('CNI_CONF_NAME') ?? '10-calico.conflist'
   return yield* copyFile(process, '/calico.conf', `/host/etc/cni/net.d/${name}`)

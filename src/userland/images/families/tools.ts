@@ -1,6 +1,5 @@
+import { refusedGap } from '../../../std/gap'
 import { newProgram } from '../../files/node'
-import { machineProgramPrefix } from '../../shell/execute'
-import type { Program } from '../../shell/process'
 import { oldNslookup } from '../../shell/programs/network/nslookup'
 import { alpine } from '../bases/alpine'
 import { emptyDirectories, programsIn, scratch } from '../bases/base'
@@ -39,19 +38,15 @@ function tool(
   }
 }
 
-/** The image's own program, so that its failures stand. The machine provides the implementation. */
-const kubectl: Program = function* (process) {
-  const program = process.computer.program(`${machineProgramPrefix}pod-kubectl`)
-  return program ? yield* program(process) : 127
-}
-
 const fortioServer = textServer({
   port: 8080,
   portFlag: 'http-port',
   flags: ['config-dir'],
-  text: ({ request }) =>
+  text: ({ request, computer }) =>
     /[?&](delay|status|size)=/.test(request.path)
-      ? "Kubarium doesn't simulate this query.\n"
+      ? computer.recordGap(
+          refusedGap('operand', request.path, "Kubarium doesn't simulate this query.\n"),
+        )
       : request.body,
 })
 
@@ -120,7 +115,6 @@ export const toolImages = [
         ...programsIn('usr/local/bin', 'kubectl'),
       },
       entrypoint: ['kubectl'],
-      programs: { kubectl },
     },
   ),
   image(

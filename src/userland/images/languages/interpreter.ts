@@ -1,8 +1,10 @@
 import type { Task } from '../../../sim/task'
 import { textOf } from '../../../std/bytes'
+import { refusedGap } from '../../../std/gap'
 import { absolute } from '../../files/walk'
 import type { Process, Program } from '../../shell/process'
 import { readAll } from '../../shell/streams'
+import { printGap } from '../servers/gaps'
 import { newLineReader } from '../servers/lines'
 import { pythonHttpServer } from './http-server'
 import { piScriptOutput } from './pi'
@@ -87,7 +89,15 @@ function* runRepl(
       const code = yield* runStatements(process, steps)
       if (code !== undefined) return code
     } else if (/^[\d\s+*/().-]+$/.test(line)) yield* process.print(`${evaluateArithmetic(line)}\n`)
-    else yield* process.print('simulated: only print, sleep, exit and sums are understood here\n')
+    else
+      yield* printGap(
+        process,
+        refusedGap(
+          'operand',
+          line,
+          'simulated: only print, sleep, exit and sums are understood here\n',
+        ),
+      )
   }
 }
 

@@ -2,6 +2,7 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
 import type { Process, Program } from '../../shell/process'
+import { libraryGap } from '../packages/contents'
 import { replaceProcess } from '../servers/execute'
 import { guess } from '../servers/guess'
 import { describedProgramName } from '../servers/guessed-service'
@@ -70,6 +71,7 @@ function* fail(process: Process, name: string, reason: string): Task<number> {
 function* install(process: Process, manifest: PackageJson): Task<number> {
   const packages = { ...manifest.dependencies, ...manifest.devDependencies }
   const count = Object.keys(packages).length
+  for (const name of Object.keys(packages)) process.computer.recordGap(libraryGap(name))
   yield* wait(process.computer.sleep(seconds(2)))
   yield* process.print(`\nadded ${count} packages in 2s\n`)
   return 0

@@ -1,9 +1,11 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
+import { ignoredGap } from '../../../std/gap'
 import { newProgram } from '../../files/node'
+import { reportGap } from '../../shell/options'
 import type { Process } from '../../shell/process'
-import { packageVersion } from '../packages/contents'
+import { libraryGap, packageVersion } from '../packages/contents'
 import { installPrograms } from '../packages/install'
 import { serveScript } from './script-server'
 
@@ -48,7 +50,10 @@ export function* pip(process: Process): Task<number> {
     yield* process.print('pip 25.3 from /usr/local/lib/python3/site-packages/pip (python 3)\n')
     return 0
   }
-  if (verb !== 'install') return 0
+  if (verb !== 'install') {
+    yield* reportGap(process, ignoredGap('program', `pip ${verb}`))
+    return 0
+  }
   const names: string[] = []
   for (let i = 0; i < rest.length; i++) {
     const arg = rest[i] as string
@@ -65,6 +70,7 @@ export function* pip(process: Process): Task<number> {
   }
   yield* wait(process.computer.sleep(seconds(2)))
   for (const name of names) {
+    process.computer.recordGap(libraryGap(name))
     const program =
       packageExecutables[name] ?? (Object.hasOwn(serverPorts, name) ? name : undefined)
     if (program !== undefined) addProgram(process, program)

@@ -1,4 +1,5 @@
 import type { Task } from '../../../sim/task'
+import { guessedGap } from '../../../std/gap'
 import { isLoopbackList } from '../../net/bind-address'
 import type { Process } from '../../shell/process'
 import { bindsLoopback } from '../servers/bind-options'
@@ -61,7 +62,12 @@ export function* serveResponse(
     yield* process.errors.write(`Error: listen EADDRINUSE: address already in use :::${port}\n`)
     return 1
   }
-  yield* process.print(`simulated from its text: a server on port ${port}\n`)
+  const gap = guessedGap(
+    'program',
+    process.args.join(' '),
+    `simulated from its text: a server on port ${port}\n`,
+  )
+  yield* process.print(process.computer.recordGap(gap))
   server.exitOnSignal(['INT'], 130)
   return yield* server.run()
 }

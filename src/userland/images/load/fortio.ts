@@ -1,5 +1,6 @@
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { refusedGap } from '../../../std/gap'
 import { formatGoDuration } from '../../../std/go-duration'
 import { parseUrl } from '../../net/url'
 import { reportUnsimulated } from '../../shell/options'
@@ -10,7 +11,12 @@ import { fail, type Load, limitWorkers, type Result, sendLoad } from './sender'
 
 const switches = `a allow-initial-errors calc-qps compression curl grpc h2 http1.0 https-insecure jitter k keepalive log-errors logger-force-color logger-no-color nocatchup ping quiet stdclient uniform`
 const silentFlags = /^([acnktH]|qps|timeout|keepalive|allow-initial-.*|quiet|log.*|uniform|jitter)$/
-const otherCommands = "Kubarium simulates only fortio's commands load and server."
+const commandGap = (name: string) =>
+  refusedGap(
+    'program',
+    `fortio ${name}`,
+    "Kubarium simulates only fortio's commands load and server.",
+  )
 const codeOf = ({ reply }: Result) => (reply.ok ? reply.value.status : -1)
 const isFailure = (result: Result) => !/^(2..|418)$/.test(`${codeOf(result)}`)
 const round = (value: number, digits: number) => Number((value || 0).toPrecision(digits))
@@ -18,7 +24,8 @@ const round = (value: number, digits: number) => Number((value || 0).toPrecision
 /** The command `fortio load`. */
 export function* fortio(process: Process): Task<number> {
   const [, command = '', ...args] = process.args
-  if (command !== 'load') return yield* fail(process, otherCommands)
+  if (command !== 'load')
+    return yield* fail(process, process.computer.recordGap(commandGap(command)))
   const flags = new GoFlags(args, switches)
   const values = flags.numbers({ qps: '8', c: '4', n: '0', t: '5s', timeout: '3s' })
   if (typeof values === 'string') return yield* fail(process, values, 2)

@@ -1,9 +1,11 @@
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { bytesOf } from '../../../std/bytes'
+import { ignoredGap } from '../../../std/gap'
 import { parseUrl } from '../../net/url'
 import { reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
+import { printGap } from '../servers/gaps'
 import { formatDialError, GoFlags } from '../servers/go'
 import { Counts, Latencies } from './latencies'
 import { fail, type Load, limitWorkers, sendLoad } from './sender'
@@ -55,7 +57,14 @@ export function* hey(process: Process): Task<number> {
   const elapsed = yield* sendLoad(process, load)
   const isRedirected = statuses.sorted.some(([code]) => code > 300 && code < 400)
   if (isRedirected && !flags.boolean('disable-redirects'))
-    yield* process.errors.write("kubarium: the real hey follows redirects, and this one doesn't.\n")
+    yield* printGap(
+      process,
+      ignoredGap(
+        'operand',
+        'redirects',
+        "kubarium: the real hey follows redirects, and this one doesn't.\n",
+      ),
+    )
   const { min, mean, max } = times.statistics
   const rate = ((times.count + errors.count) * 1e6) / elapsed
   const sizes = `\n  Total data:\t${bytes} bytes\n  Size/request:\t${Math.floor(bytes / times.count)} bytes`

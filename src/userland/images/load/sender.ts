@@ -1,10 +1,12 @@
 import { Future, type Task, wait } from '../../../sim/task'
 import { type Micros, minutes, seconds } from '../../../sim/time'
+import { ignoredGap } from '../../../std/gap'
 import type { Connection } from '../../net/connection'
 import { type HttpResponse, headerOf, type NetworkResult } from '../../net/network'
 import { parseHeaders } from '../../net/raw-http'
 import { hostHeader, type ParsedUrl } from '../../net/url'
 import type { Computer, Process } from '../../shell/process'
+import { printGap } from '../servers/gaps'
 
 const workersMax = 1_000
 /** Counts as stored memory, whose limit bounds the workers of all of a container's processes. */
@@ -14,7 +16,11 @@ const timeoutMax = minutes(24 * 60)
 const bucketFullAt = new WeakMap<Computer, Micros>()
 const burstMax = 2_000
 const rateMax = 500
-const rateNotice = `kubarium: slowing down to a container's limit of ${rateMax} requests a second.\n`
+const rateGap = ignoredGap(
+  'option',
+  'request rate',
+  `kubarium: slowing down to a container's limit of ${rateMax} requests a second.\n`,
+)
 
 export interface Result {
   readonly reply: NetworkResult<HttpResponse>
@@ -46,8 +52,12 @@ export function* fail({ errors }: Process, text: string, code = 1): Task<number>
   return code
 }
 
-export function* limitWorkers({ errors }: Process, count: number): Task<number> {
-  if (count > workersMax) yield* errors.write(`kubarium: -c is limited to ${workersMax}.\n`)
+export function* limitWorkers(process: Process, count: number): Task<number> {
+  if (count > workersMax)
+    yield* printGap(
+      process,
+      ignoredGap('option', '-c', `kubarium: -c is limited to ${workersMax}.\n`),
+    )
   return Math.min(Math.floor(count), workersMax)
 }
 
@@ -106,7 +116,7 @@ export function* sendLoad(process: Process, load: Load): Task<Micros> {
       const delay = Math.round(dueAt) + startedAt - computer.now()
       if (delay > 0) yield* wait(computer.sleep(Math.min(delay, timeoutMax)))
       const pause = ended.done ? 0 : reserveToken(computer)
-      if (pause > 0 && !isLimited) fork(process.errors.write(rateNotice))
+      if (pause > 0 && !isLimited) fork(printGap(process, rateGap))
       isLimited ||= pause > 0
       if (pause > 0) yield* wait(computer.sleep(pause))
       if (isStopping || ended.done) break

@@ -85,8 +85,9 @@ export function runMongoCommand(context: MongoContext, line: string): MongoResul
   if (call) return runCollectionMethod(context, call)
   const printed = /^print\(\s*(['"])([\s\S]*)\1\s*\)$/.exec(text)?.[2]
   if (printed !== undefined) return { text: `${printed}\n` }
-  if (/^[\d\s+*/().-]+$/.test(text)) return { error: 'simulated: sums are not worked out here' }
-  return /^[\w$]+$/.test(text) ? { error: `ReferenceError: ${text} is not defined` } : unknownResult
+  return /^[a-z_$][\w$]*$/i.test(text)
+    ? { error: `ReferenceError: ${text} is not defined` }
+    : unknownResult
 }
 
 function fieldOf(result: MongoResult, field: string): MongoResult {

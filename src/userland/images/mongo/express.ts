@@ -1,6 +1,7 @@
 import { Future, type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { encodeBase64 } from '../../../std/base64'
+import { refusedGap } from '../../../std/gap'
 import { isLoopbackList } from '../../net/bind-address'
 import type { HttpResponse } from '../../net/network'
 import type { Process } from '../../shell/process'
@@ -91,7 +92,13 @@ export function* mongoExpress(process: Process): Task<number> {
         return textResponse('Unauthorized', 401, { 'WWW-Authenticate': 'Basic' })
       if (path.startsWith('/db/'))
         return textResponse(
-          "Kubarium doesn't simulate mongo-express's pages for a database.\n",
+          process.computer.recordGap(
+            refusedGap(
+              'operand',
+              path,
+              "Kubarium doesn't simulate mongo-express's pages for a database.\n",
+            ),
+          ),
           501,
         )
       return path === '/'

@@ -6,7 +6,7 @@ import { reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { readAll } from '../../shell/streams'
 import { readText } from '../servers/data-files'
-import { guessNotice } from '../servers/guessed-service'
+import { printGap, skippedGap } from '../servers/gaps'
 import { newLineReader } from '../servers/lines'
 import { flagsOf, mongodSupport, unsimulatedNames } from '../servers/option-support'
 import { readEnvOrFile } from '../servers/secret'
@@ -229,7 +229,14 @@ export function* mongosh(process: Process): Task<number> {
       return false
     }
     if ('isUnknown' in reply) {
-      yield* process.errors.write(guessNotice("this JavaScript succeeds. It isn't simulated"))
+      yield* printGap(
+        process,
+        skippedGap(
+          'operand',
+          'JavaScript in mongosh',
+          "this JavaScript succeeds. It isn't simulated",
+        ),
+      )
       return true
     }
     yield* process.print('text' in reply ? reply.text : `${formatShellValue(reply.value)}\n`)

@@ -1,6 +1,6 @@
 // The `nginx` binary: its command line, its master process and signals, and its access log.
 
-import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
+import { ignoredOptions } from '../../../api/machinery/not-simulated'
 import { type Task, wait } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
@@ -223,8 +223,9 @@ function* load(process: Process, path: string, globals: string): Task<Site | und
     const text = `the "user" directive makes sense only if the master process runs with super-user privileges, ignored in ${user.file}:${user.line}`
     yield* log(process, 'warn', text, true)
   }
-  const notice = notSimulatedNotice(unsimulatedNames(wordsOf(site.main), nginxSupport), 'directive')
-  if (notice) yield* log(process, 'warn', notice)
+  const ignored = unsimulatedNames(wordsOf(site.main), nginxSupport)
+  const gap = ignoredOptions(ignored, 'directive', 'field')
+  if (gap) yield* log(process, 'warn', process.computer.recordGap(gap))
   const addresses = new Map<string, readonly string[]>()
   for (const { host, at } of site.hosts) {
     const found = yield* wait(process.computer.network.resolve(host, seconds(5), { isCheck: true }))

@@ -1,9 +1,11 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
-import { reportUnsimulated } from '../../shell/options'
+import { ignoredGap } from '../../../std/gap'
+import { reportGap, reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
-import { guessedPackageNotices, packagePrograms, packageVersion } from './contents'
+import { assumedGap, printGap } from '../servers/gaps'
+import { packagePrograms, packageVersion, recordPackages } from './contents'
 import { installPrograms } from './install'
 
 /**
@@ -55,10 +57,12 @@ export function* apk(process: Process): Task<number> {
     return 0
   }
   if (verb === 'info') {
+    yield* printGap(process, assumedGap('program', 'apk info', 'these packages are installed'))
     yield* process.print('musl\nbusybox\nalpine-baselayout\nalpine-keys\napk-tools\n')
     return 0
   }
   if (verb !== 'add') {
+    if (verb !== 'cache') yield* reportGap(process, ignoredGap('program', `apk ${verb}`))
     yield* process.print('OK: 8 MiB in 16 packages\n')
     return 0
   }
@@ -72,7 +76,7 @@ export function* apk(process: Process): Task<number> {
     yield* process.errors.write(`ERROR: unable to select packages:\n${text}`)
     return missing.length
   }
-  yield* process.errors.write(guessedPackageNotices(names))
+  yield* process.errors.write(recordPackages(process, names))
   for (const [i, name] of names.entries()) {
     yield* process.print(
       `(${i + 1}/${names.length}) Installing ${name} (${packageVersion(name)}-r0)\n`,

@@ -1,10 +1,11 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { ignoredGap, recordError, refusedGap } from '../../../std/gap'
 import { packageIndexPath } from '../../files/machine-files'
-import { reportUnsimulated } from '../../shell/options'
+import { reportGap, reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { newLineReader } from '../servers/lines'
-import { guessedPackageNotices, packagePrograms, packageVersion } from './contents'
+import { packagePrograms, packageVersion, recordPackages } from './contents'
 import { installPrograms } from './install'
 
 const readingListsOutput =
@@ -28,7 +29,12 @@ export function* aptGet(process: Process): Task<number> {
       yield* process.print('apt 3.0.3 (amd64)\nUsage: apt-get [options] command\n')
       return 1
     }
-    yield* process.errors.write(`E: Invalid operation ${verb}\n`)
+    const isReal =
+      /^(autoclean|autopurge|build-dep|check|download|full-upgrade|policy|reinstall|source)$/.test(
+        verb,
+      )
+    const reason = isReal ? refusedGap('program', `apt ${verb}`) : `Invalid operation ${verb}`
+    yield* process.errors.write(`E: ${recordError(computer, reason)}\n`)
     return 100
   }
   if (files.user.uid !== 0) {
@@ -53,6 +59,8 @@ export function* aptGet(process: Process): Task<number> {
     return 0
   }
   if (verb !== 'install') {
+    if (/^(remove|purge|show|list|search)$/.test(verb))
+      yield* reportGap(process, ignoredGap('program', `apt ${verb}`))
     yield* printUnlessQuiet(
       `${readingListsOutput}0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.\n`,
     )
@@ -86,7 +94,7 @@ function* install(
     )
     return 100
   }
-  yield* process.errors.write(guessedPackageNotices(names))
+  yield* process.errors.write(recordPackages(process, names))
   const count = `0 upgraded, ${names.length} newly installed, 0 to remove and 0 not upgraded.\n`
   if (names.length === 0) {
     yield* printUnlessQuiet(count)

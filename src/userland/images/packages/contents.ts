@@ -1,6 +1,7 @@
+import type { Process } from '../../shell/process'
 import { isNamedAbsent } from '../absent-names'
 import { isNearMiss } from '../near-miss'
-import { guessNotice } from '../servers/guessed-service'
+import { assumedGap } from '../servers/gaps'
 
 /**
  * The programs that Debian and Alpine packages install. Each key is a space-separated list of
@@ -84,11 +85,18 @@ export function packagePrograms(requested: string): readonly string[] | undefine
   return isMistake || isNamedAbsent(name) ? undefined : namesakeOf(name)
 }
 
-/** Returns the lines that mark the packages whose existence is a guess. */
-export function guessedPackageNotices(names: readonly string[]): string {
+/** Records the packages whose existence is a guess, and returns the lines that mark them. */
+export function recordPackages({ computer }: Process, names: readonly string[]): string {
+  computer.fallback?.notePackage()
   const guessed = names.map(withoutVersion).filter((name) => !packages.has(name))
-  return guessed.map((name) => guessNotice(`the package ${name} exists`)).join('')
+  return guessed
+    .map((name) => computer.recordGap(assumedGap('package', name, `the package ${name} exists`)))
+    .join('')
 }
+
+/** The gap of a package from pip or npm. */
+export const libraryGap = (name: string) =>
+  assumedGap('package', name, `the package ${name} exists. Its code doesn't run here`)
 
 /** Returns a made-up version for a package, derived from its name so that it is stable. */
 export function packageVersion(name: string): string {

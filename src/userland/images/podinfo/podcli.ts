@@ -1,9 +1,12 @@
 // podinfo's `podcli`, which its probes run: `cmd/podcli/check.go`.
+
 import { type Task, wait } from '../../../sim/task'
 import { type Micros, seconds } from '../../../sim/time'
+import { refusedGap } from '../../../std/gap'
 import { parseUrl } from '../../net/url'
 import type { Process, Program } from '../../shell/process'
 import { parseDuration } from '../../shell/programs/system/sleep'
+import { printGap } from '../servers/gaps'
 import { formatDialError, GoFlags } from '../servers/go'
 import { isoTime } from '../servers/times'
 
@@ -16,8 +19,13 @@ export function podcli(version: string): Program {
       return 0
     }
     if (command !== 'check' || !/^(http|tcp|grpc)$/.test(protocol) || address === undefined) {
-      yield* process.errors.write(
-        'Kubarium simulates only "podcli version" and "podcli check http|tcp|grpc ADDRESS"\n',
+      yield* printGap(
+        process,
+        refusedGap(
+          'program',
+          process.args.slice(0, 3).join(' '),
+          'Kubarium simulates only "podcli version" and "podcli check http|tcp|grpc ADDRESS"\n',
+        ),
       )
       return 1
     }

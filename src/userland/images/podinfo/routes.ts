@@ -1,7 +1,9 @@
 // podinfo's HTTP API: the handlers in its `pkg/api/http`.
+
 import { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { bytesOf } from '../../../std/bytes'
+import { refusedGap } from '../../../std/gap'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Routes } from '../servers/go'
 import { goNotFound, textResponse } from '../servers/http'
@@ -45,7 +47,7 @@ export function podinfoRoutes(podinfo: Podinfo): Routes {
       return textResponse('', 202)
     }
   const unsimulated: Routes[string] = ({ path }) =>
-    textResponse(`# Kubarium doesn't simulate podinfo's ${path}\n`)
+    textResponse(`# ${computer.recordGap(refusedGap('operand', `podinfo's ${path}`))}\n`)
   return {
     ...Object.fromEntries(unsimulatedPaths.split(/\s+/).map((path) => [path, unsimulated])),
     '/': ({ path }) => (path === '/' ? info() : goNotFound),

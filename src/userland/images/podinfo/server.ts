@@ -1,7 +1,7 @@
 // The `podinfo` server: `cmd/podinfo/main.go` in stefanprodan/podinfo.
 
 import {
-  notSimulatedNotice,
+  ignoredOptions,
   type OptionSupport,
   unsimulatedOptions,
 } from '../../../api/machinery/not-simulated'
@@ -54,8 +54,8 @@ export function podinfoServer(version: string): Program {
     log('info', 'Starting podinfo')
     const given = flags.names.filter((name) => !/^(false|0|\/|)$/.test(flags.text(name)))
     const ignored = unsimulatedOptions(given, podinfoFlags).map((name) => `--${name}`)
-    const notice = notSimulatedNotice(ignored)
-    if (notice) log('warn', notice)
+    const gap = ignoredOptions(ignored)
+    if (gap) log('warn', process.computer.recordGap(gap))
     const shutDown = () => {
       podinfo.isHealthy = false
       podinfo.isReady = false

@@ -1,6 +1,6 @@
 // The PostgreSQL server program. Clients that `pg_hba.conf` doesn't trust need the password that is
 // stored in the data directory.
-import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
+import { ignoredOptions } from '../../../api/machinery/not-simulated'
 import type { Task } from '../../../sim/task'
 import { errorText } from '../../files/errno'
 import { boundAddress, isLoopbackList } from '../../net/bind-address'
@@ -69,13 +69,17 @@ function isLoopbackOnly(process: Process): boolean {
   )
 }
 
-/** Returns the notices for the flags, settings and authentication rules that have no effect. */
-function noticesOf(process: Process): readonly string[] {
+/** Records the flags, settings and authentication rules without effect, and returns the notices. */
+function recordIgnored(process: Process): readonly string[] {
   return [
-    notSimulatedNotice(unsimulatedNames(settingsOf(process.args), postgresSupport)),
-    notSimulatedNotice(unsimulatedNames(readFileSettings(process), postgresFileSupport), 'setting'),
-    notSimulatedNotice(unsimulatedRules(process)),
-  ].filter((notice) => notice !== undefined)
+    ignoredOptions(unsimulatedNames(settingsOf(process.args), postgresSupport)),
+    ignoredOptions(
+      unsimulatedNames(readFileSettings(process), postgresFileSupport),
+      'setting',
+      'field',
+    ),
+    ignoredOptions(unsimulatedRules(process), undefined, 'field'),
+  ].flatMap((gap) => (gap ? process.computer.recordGap(gap) : []))
 }
 
 function formatLog({ computer, pid }: Process, entries: readonly LogEntry[]): string {
@@ -113,7 +117,7 @@ export function* postgres(process: Process): Task<number> {
   yield* simulateWork(process, 150)
   const server = new Server(process)
   const log = (entries: readonly LogEntry[]) => process.errors.write(formatLog(process, entries))
-  for (const notice of noticesOf(process)) yield* log([['WARNING', notice]])
+  for (const notice of recordIgnored(process)) yield* log([['WARNING', notice]])
   const data = openData(process)
   const limits = readLimits(process)
   const limitsError = validateLimits(process, limits)

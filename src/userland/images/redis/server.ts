@@ -1,7 +1,8 @@
-import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
+import { ignoredOptions } from '../../../api/machinery/not-simulated'
 import { Future, type Task } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
+import { type Gap, refusedGap } from '../../../std/gap'
 import { globMatcher } from '../../../std/regex/glob'
 import { errorText } from '../../files/errno'
 import { isLoopbackList } from '../../net/bind-address'
@@ -18,7 +19,7 @@ import { bindSocket } from '../servers/unix-socket'
 import { emptyBytes, Memory } from './memory'
 import { Persistence } from './persistence'
 import { encodeResp, parseRespCommand, type Reply, splitRedisArgs } from './resp'
-import { isWriteCommand, RedisStore } from './store'
+import { hasCommand, isWriteCommand, RedisStore } from './store'
 
 /**
  * The maximum size in bytes of a buffered, incomplete command. A longer command gets a protocol
@@ -100,9 +101,13 @@ function readSettings(process: Process): Map<string, string> | string {
   return error ?? settings
 }
 
-function settingsNotice(settings: readonly (readonly [string, string])[]): string | undefined {
+/** Matches the names of the real server's commands, by family, for those that the store lacks. */
+const otherCommands =
+  /^(acl|bit\w+|[bl]\w*(pop|move|push)\w*|cluster|copy|debug|discard|dump|eval\w*|exec|fcall|function|geo\w+|[gs]et(bit|ex|del|range|set)|h(incr|rand|scan|set|strlen|mget)\w*|latency|l(insert|pos|rem|set|trim)|memory|migrate|module|monitor|move|msetnx|multi|object|p(expire\w*|f\w+|setex|ttl|ublish|ubsub)|p?(un)?subscribe|randomkey|renamenx|restore|role|script|sentinel|s(diff|inter|union)\w*|s(lowlog|move|ort|pop|randmember|scan)|touch|unlink|(un)?watch|wait|x(ack|add|del|group|info|len|\w*range|read\w*|trim)|z(count|incrby|inter|pop|rank|range|rem|rev|scan|union)\w*)$/i
+
+function settingsGap(settings: readonly (readonly [string, string])[]): Gap | undefined {
   const given = settings.map(([name, value]) => [name, ...value.split(' ')])
-  return notSimulatedNotice(unsimulatedNames(given, redisSupport), 'setting')
+  return ignoredOptions(unsimulatedNames(given, redisSupport), 'setting', 'field')
 }
 
 function logLine({ pid, computer }: Process, level: string, text: string): string {
@@ -134,8 +139,8 @@ export function redisServer(version: string) {
       return 1
     }
     yield* process.print(formatLog('*', 'Configuration loaded', 'C'))
-    const notice = settingsNotice([...settings])
-    if (notice) yield* process.print(formatLog('#', notice, 'C'))
+    const gap = settingsGap([...settings])
+    if (gap) yield* process.print(formatLog('#', process.computer.recordGap(gap), 'C'))
     yield* simulateStartup(process, 8, 100)
     const server = new Server(process)
     const redis = new Redis(server, settings, version)
@@ -286,6 +291,10 @@ class Redis {
     if (refusal) return encodeResp({ error: refusal })
     const { changes } = this.#store
     this.#store.database = client.database
+    if (!hasCommand(name) && otherCommands.test(name)) {
+      const gap = refusedGap('program', `redis-cli ${name}`, `Kubarium doesn't simulate ${name}`)
+      return encodeResp({ error: `ERR ${this.#server.process.computer.recordGap(gap)}` })
+    }
     const reply = this.#store.run(name, args)
     client.database = this.#store.database
     const error = this.#store.changes === changes ? undefined : this.#persistence.recordWrite(argv)
@@ -397,8 +406,8 @@ class Redis {
       const error = `ERR CONFIG SET failed (possibly related to argument '${name}') - ${sizeError}`
       if (parsed === undefined) return { error }
       this.#settings.set(name, parsed)
-      const notice = settingsNotice([[name, value]])
-      if (notice) this.log('#', notice)
+      const gap = settingsGap([[name, value]])
+      if (gap) this.log('#', this.#server.process.computer.recordGap(gap))
       if (name === 'appendonly' && value === 'yes') this.#persistence.rewriteAof()
       if (name === 'save') this.#persistence.scheduleSave()
       return rest.length > 0 ? this.#config([verb, ...rest]) : { ok: 'OK' }

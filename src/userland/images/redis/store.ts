@@ -244,6 +244,8 @@ const pairs = (args: readonly string[]) =>
 
 const unlimited = Number.POSITIVE_INFINITY
 
+export const hasCommand = (name: string): boolean => Object.hasOwn(commands, name.toLowerCase())
+
 /**
  * The Redis data commands, each with its minimum and maximum argument count, its handler, and
  * whether it writes.

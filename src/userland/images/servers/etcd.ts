@@ -1,5 +1,6 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { recordError, refusedGap } from '../../../std/gap'
 import { boundAddress } from '../../net/bind-address'
 import { machineProgramPrefix } from '../../shell/execute'
 import { reportUnsimulated } from '../../shell/options'
@@ -10,6 +11,10 @@ import { jsonResponse, pathOf, textResponse } from './http'
 import { flagsOf, standaloneEtcdSupport, unsimulatedNames } from './option-support'
 import { Server, simulateStartup } from './server'
 import { isoTime } from './times'
+
+/** Matches the real etcdctl's commands that this one lacks. */
+const otherCommands =
+  /^(alarm|auth|check|compaction|defrag|downgrade|elect|lease|lock|make-mirror|move-leader|role|snapshot|txn|user|watch)$/
 
 const version = '3.6.5'
 const healthPaths = ['/health', '/livez', '/readyz']
@@ -138,7 +143,10 @@ export function* etcdctl(process: Process): Task<number> {
       '8e9e05c52164694d, started, default, http://localhost:2380, http://localhost:2379, false\n',
     )
   else {
-    yield* process.errors.write(`Error: unknown command "${verb}" for "etcdctl"\n`)
+    const reason = otherCommands.test(verb ?? '')
+      ? refusedGap('program', `etcdctl ${verb}`)
+      : `unknown command "${verb}" for "etcdctl"`
+    yield* process.errors.write(`Error: ${recordError(process.computer, reason)}\n`)
     return 1
   }
   return 0

@@ -1,10 +1,16 @@
 import { wordsIn } from '../../../lab/calls/products'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { guessedGap } from '../../../std/gap'
 import type { Process } from '../../shell/process'
 import { bindsLoopback } from './bind-options'
 import { startCalls, startDelay } from './calls'
-import { describedProgramName, guessedPorts, guessedResponse } from './guessed-service'
+import {
+  describedProgramName,
+  guessedPorts,
+  guessedResponse,
+  placeholderReply,
+} from './guessed-service'
 import { Server, simulateStartup, simulateWork } from './server'
 import { slashTime } from './times'
 
@@ -41,14 +47,18 @@ export function* guess(process: Process, command = process): Task<number> {
   const { computer } = process
   const described = computer.program(describedProgramName)
   if (described) return yield* described(process)
-  computer.noteGuess?.()
   const { image = 'a program', ports = [], isTask = false } = computer.declared ?? {}
+  const isWork = computer.declared?.isBatch || (isTask && ports.length === 0)
+  const role = isWork ? `work of ${taskSeconds} s` : 'a generic server'
+  const gap = guessedGap('program', command.args[0] ?? image, `simulated as ${role} for ${image}\n`)
+  if (computer.recordGuessedProgram) computer.recordGuessedProgram(gap)
+  else computer.recordGap(gap)
   const delay = startDelay(computer)
   const listensAt = computer.now() + (delay ?? 0)
   yield* simulateStartup(process, 4, delay === 0 ? 0 : startMillis)
   if (isJavaOrDatabase(process, image)) yield* simulateWork(process, 0, heavyStartCpuMillis)
-  if (computer.declared?.isBatch || (isTask && ports.length === 0)) {
-    yield* process.print(`simulated as work of ${taskSeconds} s for ${image}\n`)
+  if (isWork) {
+    yield* process.print(gap.notice)
     startCalls(computer)
     yield* wait(computer.sleep(seconds(taskSeconds)))
     return 0
@@ -76,14 +86,14 @@ export function* guess(process: Process, command = process): Task<number> {
         )
         return response
       },
-      onMessage: () => '',
+      onMessage: () => placeholderReply(computer),
     })
   }
   if (ports.length > 0 && !server.isListening) {
     yield* process.errors.write(`listen tcp :${ports[0]}: bind: address already in use\n`)
     return 1
   }
-  yield* process.print(`simulated as a generic server for ${image}\n`)
+  yield* process.print(gap.notice)
   server.exitOnSignal(['TERM', 'INT'], 0, 50)
   return yield* server.run()
 }

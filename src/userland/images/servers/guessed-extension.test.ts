@@ -2,7 +2,9 @@ import { expect, it } from 'vitest'
 import { respondAsExtension } from './guessed-extension'
 
 const post = (body: string) =>
-  respondAsExtension({ method: 'POST', path: '/', headers: {}, body }, 'tea/kettle')
+  respondAsExtension({ method: 'POST', path: '/', headers: {}, body }, 'tea/kettle', {
+    recordGap: (gap) => gap.notice,
+  })
 
 it('fails a conversion, and names the image', () => {
   const response = post(JSON.stringify({ kind: 'ConversionReview', request: { uid: 'a' } }))

@@ -4,6 +4,7 @@ import { isPort } from '../../../std/ports'
 import type { HttpRequest, HttpResponse, PortService } from '../../net/network'
 import type { Computer } from '../../shell/process'
 import { serverCertificate } from './certificate'
+import { recordPlaceholder } from './gaps'
 import { respondAsExtension } from './guessed-extension'
 import { textResponse } from './http'
 import { standInResponse } from './stand-in-page'
@@ -14,10 +15,6 @@ const portArgument =
 
 /** The key of the user-described program in an image's `programs`. */
 export const describedProgramName = 'user-described'
-
-/** Returns the line that marks a guess in a log or a terminal. */
-export const guessNotice = (assumption: string): string =>
-  `kubarium: guessing that ${assumption}.\n`
 
 /** Returns the ports that the pod declares or probes, and those that a program's arguments name. */
 export function guessedPorts({ declared }: Computer, args: readonly string[]): readonly number[] {
@@ -39,7 +36,7 @@ export function guessedResponse(
     `${health}${image}\n${hostname}, port ${port}\nsimulated as a generic server\n`,
   )
   return (
-    respondAsExtension(request, image) ??
+    respondAsExtension(request, image, computer) ??
     withGuessedTls(computer, request, standInResponse(computer, request, { plain }))
   )
 }
@@ -65,11 +62,17 @@ export function failureResponse(
   return withGuessedTls(computer, request, standInResponse(computer, request, { plain, note }))
 }
 
+/** Returns the empty reply to a message in a protocol other than HTTP. */
+export function placeholderReply(computer: Computer): string {
+  recordPlaceholder(computer)
+  return ''
+}
+
 /** Creates handlers that accept every request and every message. */
 export function guessedService(computer: Computer, port: number): PortService {
   return {
     name: 'server',
     http: (request) => guessedResponse(computer, port, request),
-    onMessage: () => '',
+    onMessage: () => placeholderReply(computer),
   }
 }

@@ -1,3 +1,4 @@
+import { guessedGap } from '../../../std/gap'
 import type { HttpRequest } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
 import { GoFlags, type Routes, reportBindError } from './go'
@@ -25,8 +26,12 @@ export interface HealthOnlyOptions {
  */
 export function healthOnlyServer(options: HealthOnlyOptions): Program {
   const { name, routes = {}, omits, defaultStatus, memoryMiB = 20, startMillis = 200 } = options
-  const notice = `Kubarium doesn't simulate ${name} or its options: it passes health checks, but doesn't ${omits}\n`
-  const plain = textResponse(`# ${notice}`, defaultStatus)
+  const gap = guessedGap(
+    'program',
+    name,
+    `Kubarium doesn't simulate ${name} or its options: it passes health checks, but doesn't ${omits}\n`,
+  )
+  const plain = textResponse(`# ${gap.notice}`, defaultStatus)
   const note = `This stand-in passes health checks, but doesn't ${omits}.`
   return function* (process) {
     const http = (request: HttpRequest, from: string) => {
@@ -36,7 +41,7 @@ export function healthOnlyServer(options: HealthOnlyOptions): Program {
         standInResponse(process.computer, request, { plain, note })
       )
     }
-    process.computer.noteGuess?.()
+    process.computer.recordGuessedProgram?.(gap)
     yield* simulateStartup(process, memoryMiB, startMillis)
     const server = new Server(process)
     const listen = (port: number) =>
@@ -46,7 +51,7 @@ export function healthOnlyServer(options: HealthOnlyOptions): Program {
       server.close()
       return yield* reportBindError(process, portInUse)
     }
-    yield* process.errors.write(notice)
+    yield* process.errors.write(gap.notice)
     server.exitOnSignal(['TERM', 'INT', 'QUIT'], 0, 100)
     return yield* server.run()
   }

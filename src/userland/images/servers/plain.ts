@@ -2,6 +2,7 @@ import { boundAddress } from '../../net/bind-address'
 import type { PortService } from '../../net/network'
 import type { Process, Program } from '../../shell/process'
 import { bindsLoopback } from './bind-options'
+import { recordPlaceholder } from './gaps'
 import { reportBindError } from './go'
 import { runUnknownProgram } from './guess'
 import { goNotFound } from './http'
@@ -63,7 +64,10 @@ function asPlaceholder({ computer }: Process, service: Handlers): Handlers {
   return {
     ...service,
     ...(http && { http: noting(http) }),
-    onMessage: noting(onMessage),
+    onMessage: noting((message, from) => {
+      recordPlaceholder(computer)
+      return onMessage(message, from)
+    }),
   }
 }
 

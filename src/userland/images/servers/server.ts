@@ -6,12 +6,12 @@ import type { Process } from '../../shell/process'
 import type { Signal } from '../../shell/signals'
 import { bindsLoopback } from './bind-options'
 import { timeUntilStart, withCalls } from './calls'
+import { assumedGap } from './gaps'
 import {
   describedProgramName,
   guessedPorts,
   guessedResponse,
   guessedService,
-  guessNotice,
   withGuessedTls,
 } from './guessed-service'
 import { goNotFound, pathOf } from './http'
@@ -76,7 +76,9 @@ export class Server {
         const response = http.call(service, request, from)
         if (response instanceof Future) return response
         if (response !== goNotFound) return withGuessedTls(this.process.computer, request, response)
-        if (!hasLogged) this.printError(guessNotice(`this image serves ${pathOf(request)}`))
+        const path = pathOf(request)
+        const gap = assumedGap('operand', path, `this image serves ${path}`)
+        if (!hasLogged) this.printError(this.process.computer.recordGap(gap))
         hasLogged = true
         return guessedResponse(this.process.computer, port, request)
       },
@@ -91,7 +93,8 @@ export class Server {
     for (const port of guessedPorts(computer, args)) {
       if ([...network.sockets, ...this.#ports].some((socket) => socket.port === port)) continue
       this.listenWithCalls(port, { ...guessedService(computer, port), isPreemptible: true })
-      this.printError(guessNotice(`this image listens on port ${port}`))
+      const gap = assumedGap('field', `port ${port}`, `this image listens on port ${port}`)
+      this.printError(computer.recordGap(gap))
     }
   }
 

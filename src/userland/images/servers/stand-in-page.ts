@@ -1,8 +1,10 @@
 // The page that a browser gets from a server whose real program or interface isn't simulated.
+
 import type { Call } from '../../../lab/calls/call'
 import { findCalls } from '../../../lab/calls/find-calls'
 import type { HttpRequest, HttpResponse } from '../../net/network'
 import type { Computer } from '../../shell/process'
+import { recordPlaceholder } from './gaps'
 import { escapeHtml, textResponse } from './http'
 import { tagColor } from './tag-color'
 
@@ -24,6 +26,7 @@ export function standInResponse(
   request: HttpRequest,
   { plain, note = "Kubarium doesn't run this image's real program." }: PageOptions,
 ): HttpResponse {
+  recordPlaceholder(computer, request)
   if (!/\btext\/html\b/i.test(request.headers.accept ?? '')) return plain
   const { declared, hostname, standIn } = computer
   const { image = 'unknown', pod = hostname } = declared ?? {}

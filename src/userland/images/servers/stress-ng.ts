@@ -2,6 +2,7 @@
 
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { refusedGap } from '../../../std/gap'
 import { Options, parseOptionsInto } from '../../shell/getopt'
 import { type Hardware, hardwareOf } from '../../shell/hardware'
 import { type OptionRules, reportUnsimulated, unsimulatedSpellings } from '../../shell/options'
@@ -42,20 +43,25 @@ const optionNames: OptionRules = {
   redundant: 'vm-keep vm-populate',
   usage: '[OPTION [ARG]]',
 }
-const simulated = 'Kubarium simulates the stressors --cpu, --matrix, --io, --vm and --hdd.'
+const stressorGap = refusedGap(
+  'option',
+  'stressors of stress-ng',
+  'Kubarium simulates the stressors --cpu, --matrix, --io, --vm and --hdd.',
+)
 const defaultSeconds = 86_400
 
 export function* stressNg(process: Process): Task<number> {
   const { args, pid, computer } = process
   if (args.includes('--help')) {
-    yield* process.print(`Usage: stress-ng [OPTION [ARG]]\n\n${simulated}\n`)
+    yield* process.print(`Usage: stress-ng [OPTION [ARG]]\n\n${stressorGap.notice}\n`)
     return 0
   }
   const options = new Options()
   const error = parseOptionsInto(options, args.slice(1), optionNames)
   const plan = error?.gnu ?? planOf(options, hardwareOf(computer))
   if (typeof plan === 'string') {
-    yield* process.errors.write(`stress-ng: ${plan}\n${simulated}\n`)
+    if (error) computer.recordGap(stressorGap)
+    yield* process.errors.write(`stress-ng: ${plan}\n${stressorGap.notice}\n`)
     return 1
   }
   yield* reportUnsimulated(process, unsimulatedSpellings(options, optionNames))

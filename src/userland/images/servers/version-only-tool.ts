@@ -1,4 +1,4 @@
-import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
+import { ignoredGap } from '../../../std/gap'
 import type { Program } from '../../shell/process'
 import { guess, runUnknownProgram } from './guess'
 import { describedProgramName } from './guessed-service'
@@ -18,8 +18,8 @@ export function versionOnlyTool(version: string, runsPrograms = false): Program 
     }
     if (runsPrograms || process.computer.program(describedProgramName)) return yield* guess(process)
     if (process.computer.fallback) return yield* runUnknownProgram(process)
-    const name = process.args[0]?.split('/').at(-1)
-    yield* process.errors.write(`${notSimulatedNotice([name ?? ''])}\n`)
+    const gap = ignoredGap('program', process.args[0]?.split('/').at(-1) ?? '')
+    yield* process.errors.write(`${process.computer.recordGap({ ...gap, handling: 'refused' })}\n`)
     return 0
   }
 }

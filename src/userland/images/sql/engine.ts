@@ -1,7 +1,7 @@
 // A small in-memory SQL engine that the simulated PostgreSQL, MySQL and MariaDB servers share.
 import { likeMatcher } from '../../../std/regex/glob'
 import { type Accounts, changeAccount } from './accounts'
-import { throwSqlError } from './error'
+import { refuseSql, throwSqlError } from './error'
 import { SqlParser } from './parser'
 import { select } from './select'
 import { type Column, type Databases, newDatabase, type Result, type Table } from './tables'
@@ -25,8 +25,7 @@ export function execute(session: SqlSession, sql: string): Result {
   const parser = new SqlParser(sql, !session.isMysql)
   const verb = parser.next()
   const handler = Object.hasOwn(handlers, verb.text) ? handlers[verb.text] : undefined
-  if (unsupportedStatement.test(verb.text))
-    throwSqlError({ kind: 'other', text: `Kubarium doesn't simulate ${verb.raw}` })
+  if (unsupportedStatement.test(verb.text)) refuseSql(verb.raw)
   return handler && verb.kind === 'word' ? handler(session, parser) : parser.throwSyntaxError(verb)
 }
 
@@ -38,8 +37,7 @@ const takeUser = (parser: SqlParser) => parser.take('user') || parser.take('role
 
 const handlers: { readonly [keyword: string]: StatementHandler } = {
   alter: (session, parser) => {
-    if (parser.take('system'))
-      throwSqlError({ kind: 'other', text: "Kubarium doesn't simulate ALTER SYSTEM" })
+    if (parser.take('system')) refuseSql('ALTER SYSTEM')
     if (takeUser(parser)) changeAccount(session, 'alter', parser)
     if (!parser.take('table')) return commandResult('ALTER ROLE')
     parser.take('if', 'exists')

@@ -1,3 +1,4 @@
+import { type Gap, ProgramError, refusedGap } from '../../../std/gap'
 import type { Errno } from '../../files/errno'
 
 /**
@@ -20,13 +21,19 @@ export type SqlErrorReason =
   | { readonly kind: 'write'; readonly file: string; readonly errno: Errno }
   | { readonly kind: 'other'; readonly text: string }
 
-export class SqlError extends Error {
+export class SqlError extends ProgramError {
   readonly reason: SqlErrorReason
 
-  constructor(reason: SqlErrorReason) {
-    super(reason.kind)
+  constructor(reason: SqlErrorReason, gap?: Gap) {
+    super(gap ?? reason.kind)
     this.reason = reason
   }
+}
+
+/** Refuses SQL that the real server has. */
+export function refuseSql(name: string): never {
+  const gap = refusedGap('operand', name)
+  throw new SqlError({ kind: 'other', text: gap.notice }, gap)
 }
 
 export function throwSqlError(reason: SqlErrorReason): never {

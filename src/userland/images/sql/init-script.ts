@@ -1,11 +1,12 @@
 // Runs the files of `/docker-entrypoint-initdb.d`: the images' `docker_process_init_files`.
+
 import type { Task } from '../../../sim/task'
 import { textOf } from '../../../std/bytes'
 import { executeAccess } from '../../files/user'
 import { gunzipBytes } from '../../shell/gzip'
 import type { Process } from '../../shell/process'
 import { runChild } from '../servers/execute'
-import { guessNotice } from '../servers/guessed-service'
+import { printGap, skippedGap } from '../servers/gaps'
 import { Server } from '../servers/server'
 import { bindSocket } from '../servers/unix-socket'
 import { translateMetaCommands } from './meta-commands'
@@ -50,7 +51,7 @@ export function* runInitScript(
   { data, port, socket, ...login }: InitSession,
 ): Task<SqlResponse | number | undefined> {
   if (/\.sql\.(xz|zst)$/.test(path))
-    yield* process.errors.write(guessNotice(`${path} succeeds. It has no effect here`))
+    yield* printGap(process, skippedGap('operand', path, `${path} succeeds. It has no effect here`))
   if (/\.sql(\.gz)?$/.test(path)) {
     const read = process.files.read(path)
     const stored = read.ok ? read.value : ''

@@ -1,5 +1,9 @@
-import { throwSqlError } from './error'
+import { refuseSql, throwSqlError } from './error'
 import { type Token, tokenizeSql } from './tokens'
+
+/** Matches valid SQL that the parser lacks, so that its syntax error would be false. */
+const unparsedSyntax =
+  /\b(join|union|intersect|except|having|over|case|between|on conflict|on duplicate key|(?<=\( ?)select)\b/i
 
 /** A cursor over the tokens of one SQL statement. */
 export class SqlParser {
@@ -59,6 +63,8 @@ export class SqlParser {
   }
 
   throwSyntaxError({ raw, at }: Token): never {
+    const construct = unparsedSyntax.exec(this.sql.replace(/'[^']*'/g, ''))?.[0]
+    if (construct) refuseSql(construct.toUpperCase())
     return throwSqlError({ kind: 'syntax', near: raw, rest: this.sql.slice(at), at })
   }
 

@@ -3,7 +3,7 @@ import { seconds } from '../../../sim/time'
 import { done, type FileResult } from '../../files/errno'
 import type { Process } from '../../shell/process'
 import { readText, replaceFile, tryDecode } from '../servers/data-files'
-import { guessNotice } from '../servers/guessed-service'
+import { skippedGap } from '../servers/gaps'
 import { type Session, Sessions } from '../servers/sessions'
 import { plainTime } from '../servers/times'
 import { type Accounts, hashPassword } from './accounts'
@@ -153,11 +153,13 @@ export class SqlData {
           continue
         }
         failure = { fault: error.reason, statement, line }
+        if (error.gap) this.#process.computer.recordGap(error.gap)
         break
       }
     }
     const assumption = `the SQL at line ${skippedLines.join(', ')} succeeds. It has no effect here`
-    const guess = skippedLines.length > 0 ? guessNotice(assumption) : undefined
+    const gap = skippedGap('operand', 'SQL of an init script', assumption)
+    const guess = skippedLines.length > 0 ? this.#process.computer.recordGap(gap) : undefined
     const saved = results.every(({ tag }) => readOnlyTag.test(tag)) ? done : this.#save()
     if (saved.ok) return { results, ...failure, guess, database: session.database }
     this.#contents = this.#decode(this.#saved)
