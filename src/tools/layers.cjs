@@ -172,7 +172,7 @@ const table = {
     'api',
     'sim/(task|time)',
   ],
-  'cli/cobra': ['shell/streams', 'files/errno', 'sim/task'],
+  'cli/cobra': ['shell/streams', 'files/errno', 'api/machinery/not-simulated', 'sim/task'],
 
   'add-ons/coredns': ['runtime/pod-program', 'net', 'dns', 'client', 'api', 'sim'],
   'add-ons/flannel': [

@@ -3,12 +3,14 @@
 import type { Task } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
 import { editDistance } from '../../std/edit-distance'
+import type { Gap } from '../../std/gap'
 import { goQuote } from '../../std/go-text'
 import { defineFlags, type Flag, type Flags, impliedValueOf } from '../../std/pflag/flags'
 import { type FlagError, parseFlagSet } from '../../std/pflag/parse'
 import type { Output } from '../../userland/shell/streams'
 import type { Command } from './command'
 import { CliFailure } from './failure'
+import { definedFlagsGap } from './flag-gaps'
 
 /** A program that uses cobra. `C` is the type of its commands. */
 export interface Cli<C> {
@@ -19,9 +21,11 @@ export interface Cli<C> {
    * Returns the error for a word that names none of a group's subcommands. If it returns undefined,
    * the word is an operand of the group.
    */
-  describeUnknownCommand(word: string, group: FoundCommand<C>): string | undefined
+  describeUnknownCommand(word: string, group: FoundCommand<C>): string | Gap | undefined
   /** Replaces pflag's message: cobra's `SetFlagErrorFunc`. */
-  describeFlagError?(error: FlagError, found: FoundCommand<C>): string
+  describeFlagError?(error: FlagError, found: FoundCommand<C>): string | Gap
+  /** Returns a gap that the definitions of the flags don't declare. Undefined if there is none. */
+  gapOf?(found: FoundCommand<C>, flags: Flags): Gap | undefined
 }
 
 export interface FoundCommand<C> {
@@ -36,18 +40,54 @@ export interface FoundCommand<C> {
   readonly firstOperand?: string
 }
 
+export interface CommandLine<C> extends FoundCommand<C> {
+  readonly flags: Flags
+  /** What the command ignores, for the caller to report. */
+  readonly gap: Gap | undefined
+}
+
 const suggestionDistanceMax = 2
 const helpFlags = defineFlags({ bool: 'h|help' })
 
 /**
  * Finds the command that `args` name, parses its flags, and warns of the deprecated ones. `help
- * COMMAND` means `COMMAND --help`. Throws a `CliFailure` for an unknown command or an invalid flag.
+ * COMMAND` means `COMMAND --help`. Throws a `CliFailure` for an unknown command, or an invalid or
+ * refused flag.
  */
 export function* parseCommandLine<C extends Command<never>>(
   cli: Cli<C>,
   args: readonly string[],
   errors: Output,
-): Task<FoundCommand<C> & { readonly flags: Flags }> {
+): Task<CommandLine<C>> {
+  const line = readCommandLine(cli, args)
+  for (const { name, deprecated } of line.definitions) {
+    if (deprecated && line.flags.has(name)) {
+      yield* errors.write(bytesOf(`Flag --${name} has been deprecated, ${deprecated}\n`))
+    }
+  }
+  return line
+}
+
+/** Returns the gap that `parseCommandLine` would throw or return. Any value may be a placeholder. */
+export function commandLineGap<C extends Command<never>>(
+  cli: Cli<C>,
+  args: readonly string[],
+): Gap | undefined {
+  try {
+    return readCommandLine(cli, args, (flag) =>
+      ['int', 'duration', 'pairs'].includes(flag.kind) ? { ...flag, kind: 'string' } : flag,
+    ).gap
+  } catch (error) {
+    if (error instanceof CliFailure) return error.gap
+    throw error
+  }
+}
+
+function readCommandLine<C extends Command<never>>(
+  cli: Cli<C>,
+  args: readonly string[],
+  adjust = (flag: Flag) => flag,
+): CommandLine<C> {
   const found = findCommand(cli, args[0] === 'help' ? [...args.slice(1), '--help'] : args)
   const { command, definitions, remainingArgs, firstOperand } = found
   if (command.commands && firstOperand !== undefined) {
@@ -55,17 +95,16 @@ export function* parseCommandLine<C extends Command<never>>(
     if (message !== undefined) throw new CliFailure(message)
   }
   const { flags, error } = parseFlagSet(
-    [...helpFlags, ...definitions],
+    [...helpFlags, ...definitions.map(adjust)],
     command.flagParsing === 'none' ? ['--', ...remainingArgs] : remainingArgs,
     { isInterspersed: command.flagParsing !== 'leading' },
   )
   if (error) throw new CliFailure(cli.describeFlagError?.(error, found) ?? error.message)
-  for (const { name, deprecated } of definitions) {
-    if (deprecated && flags.has(name)) {
-      yield* errors.write(bytesOf(`Flag --${name} has been deprecated, ${deprecated}\n`))
-    }
-  }
-  return { ...found, flags }
+  const gap = flags.is('help')
+    ? undefined
+    : (cli.gapOf?.(found, flags) ?? definedFlagsGap(definitions, flags))
+  if (gap?.handling === 'refused') throw new CliFailure(gap)
+  return { ...found, flags, gap }
 }
 
 /**

@@ -30,8 +30,13 @@ export function* attempt<T>(task: Task<T>): Task<T | CliFailure> {
 export function* withPrefix<T>(prefix: string, task: Task<T>): Task<T> {
   const result = yield* attempt(task)
   if (!(result instanceof CliFailure)) return result
-  const notice = `${prefix}: ${result.message}`
-  throw new CliFailure(result.gap ? { ...result.gap, notice } : notice)
+  throw new CliFailure(reword([result], `${prefix}: ${result.message}`))
+}
+
+/** Returns the reason for a failure that replaces others: `notice`, with the first of their gaps. */
+export function reword(failures: readonly unknown[], notice: string): string | Gap {
+  const gap = failures.find((one): one is CliFailure => one instanceof CliFailure && !!one.gap)?.gap
+  return gap ? { ...gap, notice } : notice
 }
 
 /** Returns a file operation's value, or throws like Go's `PathError`: `open x: is a directory`. */

@@ -3,7 +3,7 @@ import { bytesOf } from '../../std/bytes'
 import { goQuote } from '../../std/go-text'
 import type { Flags } from '../../std/pflag/flags'
 import type { Command as CobraCommand } from '../cobra/command'
-import { CliFailure } from '../cobra/failure'
+import { CliFailure, reword } from '../cobra/failure'
 import { Client } from '../kubectl/client'
 import type { Environment, Server } from '../kubectl/environment'
 import { resolveKubeContext } from '../kubectl/kubeconfig'
@@ -65,7 +65,7 @@ export class Call {
       })
       return this.#serverVersion
     } catch (error) {
-      throw new HelmError(`kubernetes cluster unreachable: ${messageOf(error)}`)
+      throw new HelmError(reword([error], `kubernetes cluster unreachable: ${messageOf(error)}`))
     }
   }
 

@@ -1,5 +1,5 @@
 import type { Task } from '../../sim/task'
-import { CliFailure } from '../cobra/failure'
+import { CliFailure, reword } from '../cobra/failure'
 import { ServerFailure } from '../kubectl/failure'
 import { HelmError } from './chart/error'
 
@@ -14,7 +14,7 @@ export function* inContext<T>(context: string, task: Task<T>): Task<T> {
   try {
     return yield* task
   } catch (error) {
-    throw new HelmError(`${context}: ${messageOf(error)}`)
+    throw new HelmError(reword([error], `${context}: ${messageOf(error)}`))
   }
 }
 

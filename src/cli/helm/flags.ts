@@ -1,5 +1,6 @@
-import { notSimulatedNotice, optionNames } from '../../api/machinery/not-simulated'
-import type { Flag, Flags } from '../../std/pflag/flags'
+import { optionNames } from '../../api/machinery/not-simulated'
+import type { Flag } from '../../std/pflag/flags'
+import { withHandling } from '../cobra/flag-gaps'
 
 export const boolFlag = (name: string, usage: string, more?: Partial<Flag>): Flag => ({
   name,
@@ -15,11 +16,9 @@ export const stringFlag = (name: string, usage: string, more?: Partial<Flag>): F
   ...more,
 })
 
-const notSimulated = 'not simulated'
-
-function hiddenFlags(names: string, usage: string): Flag[] {
+function hiddenFlags(names: string): Flag[] {
   return optionNames(names).map((name) =>
-    (name.endsWith('=') ? stringFlag : boolFlag)(name.replace('=', ''), usage, { isHidden: true }),
+    (name.endsWith('=') ? stringFlag : boolFlag)(name.replace('=', ''), '', { isHidden: true }),
   )
 }
 
@@ -27,18 +26,14 @@ function hiddenFlags(names: string, usage: string): Flag[] {
  * Declares flags of the real Helm that only print a notice. A name that ends with `=` takes a
  * value, as in `'verify keyring='`.
  */
-export const unsimulatedFlags = (names: string): Flag[] => hiddenFlags(names, notSimulated)
+export const unsimulatedFlags = (names: string): Flag[] =>
+  withHandling('ignored', hiddenFlags(names))
+
+/** Like `unsimulatedFlags`, for flags without which the result would be wrong. They are errors. */
+export const refusedFlags = (names: string): Flag[] => withHandling('refused', hiddenFlags(names))
 
 /** Like `unsimulatedFlags`, for flags whose effect already holds here. They print no notice. */
-export const redundantFlags = (names: string): Flag[] => hiddenFlags(names, '')
-
-/** Returns the notice for the unsimulated flags that are set. Undefined if there are none. */
-export function unsimulatedNotice(definitions: readonly Flag[], flags: Flags): string | undefined {
-  const ignored = definitions.filter(
-    ({ name, usage }) => usage === notSimulated && !flags.isDefault(name),
-  )
-  return notSimulatedNotice(ignored.map(({ name }) => `--${name}`))
-}
+export const redundantFlags = (names: string): Flag[] => hiddenFlags(names)
 
 export const globalFlags: readonly Flag[] = [
   boolFlag('debug', 'print more details'),

@@ -1,18 +1,25 @@
 // The entry point of Helm: finds the command, parses its flags and runs it. Helm's `NewRootCmd`.
 
-import { notSimulatedNotice } from '../../api/machinery/not-simulated'
 import type { Task } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
-import { type Cli, parseCommandLine, unknownCommandMessage } from '../cobra/dispatch'
+import { type Gap, ignoredGap, refusedGap } from '../../std/gap'
+import {
+  type Cli,
+  commandLineGap,
+  parseCommandLine,
+  unknownCommandMessage,
+} from '../cobra/dispatch'
 import { CliFailure, exitCodeOf } from '../cobra/failure'
 import type { Environment } from '../kubectl/environment'
 import type { Command } from './call'
 import { Call } from './call'
 import { commands } from './commands'
+import { hubGap } from './commands/search'
 import { messageOf } from './errors'
-import { globalFlags, unsimulatedNotice } from './flags'
+import { globalFlags } from './flags'
 import { helpOf, usageLine } from './help'
 import { addBuiltIn } from './repository/built-in'
+import { ociError, schemeOf } from './repository/getter'
 
 const root: Command = {
   name: 'helm',
@@ -28,10 +35,21 @@ const helm: Cli<Command> = {
   globalFlags,
   describeUnknownCommand(word, { command }) {
     if (command !== root) return undefined
-    return unsimulatedCommands.includes(word)
-      ? `Kubarium doesn't simulate "helm ${word}". To use your own Helm with this cluster, choose "Use my own kubectl" or run "npm run serve" in a clone of Kubarium.`
-      : `${unknownCommandMessage(root, word)}\nRun 'helm --help' for usage.`
+    if (!unsimulatedCommands.includes(word))
+      return `${unknownCommandMessage(root, word)}\nRun 'helm --help' for usage.`
+    const gap = refusedGap(
+      'program',
+      `helm ${word}`,
+      `Kubarium doesn't simulate "helm ${word}". To use your own Helm with this cluster, choose "Use my own kubectl" or run "npm run serve" in a clone of Kubarium.`,
+    )
+    return { ...gap, isDisplayOnly: word === 'completion' }
   },
+  gapOf: ({ path }) => (path === hubGap.name ? hubGap : undefined),
+}
+
+export function foreseeGap(args: readonly string[]): Gap | undefined {
+  const url = args.find((arg) => schemeOf(arg) === 'oci')
+  return url ? ociError(url).gap : commandLineGap(helm, args)
 }
 
 /** Runs `helm` and returns its exit code. `args` doesn't include the program name. */
@@ -42,7 +60,7 @@ export function runHelm(env: Environment, args: readonly string[]): Task<number>
 }
 
 function* run(env: Environment, args: readonly string[]): Task<void> {
-  const { command, path, definitions, flags } = yield* parseCommandLine(helm, args, env.errors)
+  const { command, path, flags, gap } = yield* parseCommandLine(helm, args, env.errors)
   const call = new Call(env, flags)
   if (flags.is('help') || !command.run) {
     yield* call.print(helpOf(command, path))
@@ -50,10 +68,9 @@ function* run(env: Environment, args: readonly string[]): Task<void> {
   }
   const problem = validateOperandCount(command, call.args.length)
   if (problem) throw new CliFailure(`"${path}" ${problem}\n\nUsage:  ${usageLine(command, path)}`)
-  const notice = unsimulatedNotice(definitions, flags)
-  if (notice) yield* call.printError(`Warning: ${notice}`)
+  if (gap) yield* call.printError(`Warning: ${env.recordGap(gap)}`)
   if (!/^(secrets?)?$/.test(env.variables.get('HELM_DRIVER') ?? '')) {
-    yield* call.printError(`Warning: ${notSimulatedNotice(['HELM_DRIVER'])}`)
+    yield* call.printError(`Warning: ${env.recordGap(ignoredGap('option', 'HELM_DRIVER'))}`)
   }
   yield* command.run(call)
 }

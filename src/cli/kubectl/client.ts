@@ -15,6 +15,7 @@ import type { ApiRequest, ApiResponse, Impersonation } from '../../client/reques
 import { firstOf, type Task, wait } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import { bytesOf } from '../../std/bytes'
+import type { Gap } from '../../std/gap'
 import { parseGoDuration } from '../../std/go-duration'
 import type { Flags } from '../../std/pflag/flags'
 import { CliFailure } from '../cobra/failure'
@@ -22,7 +23,7 @@ import { resolveAddress, resolveImpersonation } from './credentials'
 import type { Environment, Server } from './environment'
 import { bodyOf, ServerFailure } from './failure'
 import type { ResolvedContext } from './kubeconfig'
-import { unsimulatedFieldsNotice } from './unsimulated-flags'
+import { clusterFieldsGap } from './unsimulated-flags'
 
 export interface ObjectList<T extends KubeObject = KubeObject> {
   readonly apiVersion?: string
@@ -51,8 +52,8 @@ export class Client {
   readonly url: string
   readonly #env: Environment
   readonly #flags: Flags
-  /** The notice for the kubeconfig's unsimulated fields. Undefined if it sets none. */
-  readonly #notice: string | undefined
+  /** The gap of the kubeconfig's unsimulated fields. Undefined if it sets none. */
+  readonly #gap: Gap | undefined
   #resources: readonly ApiResource[] | undefined
   /** The warnings printed so far. Each distinct warning is printed only once. */
   readonly #warnings = new Set<string>()
@@ -68,7 +69,7 @@ export class Client {
     this.server = impersonate ? withImpersonation(server, impersonate) : server
     this.#env = env
     this.#flags = flags
-    this.#notice = unsimulatedFieldsNotice(context.cluster)
+    this.#gap = clusterFieldsGap(context.cluster)
   }
 
   /**
@@ -76,7 +77,7 @@ export class Client {
    * and the unsimulated fields of a written pod spec. Throws if `--request-timeout` expires.
    */
   *send<T>(request: ApiRequest): Task<ApiResponse<T>> {
-    if (this.#notice) yield* this.#warn(this.#notice)
+    if (this.#gap) yield* this.#warn(this.#env.recordGap(this.#gap))
     const pendingResponse = this.server.send<T>(request)
     const { flushLog } = this.#env
     if (flushLog) yield* flushLog()

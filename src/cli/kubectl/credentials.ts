@@ -8,6 +8,7 @@ import type { Impersonation } from '../../client/request'
 import type { ServerTrust } from '../../client/wire'
 import { decodeBase64 } from '../../std/base64'
 import { textOf } from '../../std/bytes'
+import { refusedGap } from '../../std/gap'
 import type { Flags } from '../../std/pflag/flags'
 import { CliFailure } from '../cobra/failure'
 import type { Environment, ServerAddress } from './environment'
@@ -109,7 +110,11 @@ function addressWithoutCredentials({
 }: ResolvedContext): ServerAddress {
   if (user.exec || user['auth-provider']) {
     throw new CliFailure(
-      "Kubarium's kubectl doesn't run credential plugins; use a token or a client certificate",
+      refusedGap(
+        'field',
+        user.exec ? 'exec' : 'auth-provider',
+        "Kubarium's kubectl doesn't run credential plugins; use a token or a client certificate",
+      ),
     )
   }
   // The kubeconfigs in runs that earlier versions saved name the admin, but have no credentials.

@@ -3,7 +3,7 @@
 import type { Status, StatusCause } from '../../api/generated/meta-v1'
 import type { ApiResponse } from '../../client/request'
 import type { Task } from '../../sim/task'
-import { attempt, CliFailure } from '../cobra/failure'
+import { attempt, CliFailure, reword } from '../cobra/failure'
 
 /** An error response from the API server, or a connection error (status code 0). */
 export class ServerFailure extends CliFailure {
@@ -44,7 +44,7 @@ export class UnprefixedFailure extends CliFailure {}
  */
 export class AggregateFailure extends UnprefixedFailure {
   constructor(all: readonly CliFailure[]) {
-    super(keepFinalNewline(all.map(lineOf).join('\n')))
+    super(reword(all, keepFinalNewline(all.map(lineOf).join('\n'))))
   }
 }
 
@@ -79,7 +79,7 @@ export class JoinedFailure extends UnprefixedFailure {
 
   constructor(parts: readonly CliFailure[]) {
     const text = parts.map(({ message }) => message).join(', ')
-    super(parts.length > 1 ? `[${text}]` : text)
+    super(reword(parts, parts.length > 1 ? `[${text}]` : text))
     this.parts = parts
   }
 }

@@ -3,7 +3,14 @@
 
 import type { Task } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
-import { type Cli, findCommand, parseCommandLine, unknownCommandMessage } from '../cobra/dispatch'
+import type { Gap } from '../../std/gap'
+import {
+  type Cli,
+  commandLineGap,
+  findCommand,
+  parseCommandLine,
+  unknownCommandMessage,
+} from '../cobra/dispatch'
 import { attempt, CliFailure, exitCodeOf } from '../cobra/failure'
 import type { Command } from './call'
 import { Call } from './call'
@@ -13,9 +20,10 @@ import type { Environment } from './environment'
 import { formatFailure, throwAll } from './failure'
 import { helpOf } from './help'
 import { globalFlags, interfaceOf } from './interface/interface'
+import { findPlugin, pluginGap } from './plugins'
 import { addDefaults, expandAlias, preferencesFor } from './preferences'
 import { verbosity, withRequestLog } from './request-log'
-import { unsimulatedFlagsNotice } from './unsimulated-flags'
+import { unreadFlagsGap } from './unsimulated-flags'
 
 const root: Command = { ...interfaceOf(''), commands }
 
@@ -23,9 +31,13 @@ const kubectl: Cli<Command> = {
   root,
   globalFlags,
   describeUnknownCommand: (word, { command }) =>
-    command === root ? unknownCommandMessage(root, word) : undefined,
+    command === root ? (pluginGap(word) ?? unknownCommandMessage(root, word)) : undefined,
   describeFlagError: ({ message }, { path }) => `${message}\nSee '${path} --help' for usage.`,
+  gapOf: ({ path }, flags) => unreadFlagsGap(path, flags, globalFlags),
 }
+
+export const foreseeGap = (args: readonly string[]): Gap | undefined =>
+  commandLineGap(kubectl, args)
 
 /** Runs `kubectl` and returns its exit code. `args` doesn't include the program name. */
 export function runKubectl(env: Environment, args: readonly string[]): Task<number> {
@@ -41,9 +53,10 @@ function* run(env: Environment, args: readonly string[]): Task<number> {
   }
   if (args[0] === 'help') return yield* help(env, args.slice(1))
   const preferences = preferencesFor(env, args)
-  const alias = commands.some(({ name }) => name === args[0])
-    ? undefined
-    : preferences.aliases?.find(({ name }) => name === args[0])
+  const isBuiltIn = commands.some(({ name }) => name === args[0])
+  const alias = isBuiltIn ? undefined : preferences.aliases?.find(({ name }) => name === args[0])
+  const plugin = isBuiltIn || alias ? undefined : findPlugin(env, args)
+  if (plugin) return yield* env.run(plugin)
   const expanded = alias ? expandAlias(alias, args.slice(1)) : args
   const { command, path, flags } = yield* parseCommandLine(kubectl, expanded, env.errors)
   const commandDefaults = preferences.defaults?.find(
@@ -63,8 +76,10 @@ function* run(env: Environment, args: readonly string[]): Task<number> {
     return 0
   }
   if (!command.run) return yield* printGroupHelp(call)
-  const notice = unsimulatedFlagsNotice(path, flags, globalFlags)
-  if (notice) yield* call.printError(`Warning: ${notice}`)
+  // A kuberc may have added flags.
+  const gap = unreadFlagsGap(path, flags, globalFlags)
+  if (gap?.handling === 'refused') throw new CliFailure(gap)
+  if (gap) yield* call.printError(`Warning: ${env.recordGap(gap)}`)
   const code = yield* runToCompletion(call, command.run(call))
   if (code !== 0) return code
   if (call.warningCount > 0 && flags.is('warnings-as-errors')) {

@@ -35,7 +35,7 @@ function filesOf(command: string): readonly string[] {
 }
 
 function unaccounted(names: readonly string[], code: string, unread: UnreadFlags = {}): string[] {
-  const listed = optionNames(`${unread.unsimulated ?? ''} ${unread.redundant ?? ''}`)
+  const listed = optionNames(Object.values(unread).join(' '))
   const isRead = (name: string) => code.includes(`'${name}'`) || computedNames.test(name)
   return [
     ...names.filter((name) => !isRead(name) && !listed.includes(name)),

@@ -7,7 +7,7 @@ import { recordComponentGap } from '../../sim/notices'
 import type { ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
-import { type Gap, refusedGap } from '../../std/gap'
+import { type Gap, guessedGap } from '../../std/gap'
 import type { FileSystem } from '../../userland/files/file-system'
 import { machineFiles } from '../../userland/files/machine-files'
 import { type LinuxKernel, linuxKernel } from '../../userland/linux/kernel'
@@ -20,6 +20,7 @@ import type { CommandRecording, Computer, Program } from '../../userland/shell/p
 import { type PidNamespace, ProcessTable } from '../../userland/shell/process-table'
 import type { RunningProcess } from '../../userland/shell/running-process'
 import { systemMounts } from '../../userland/shell/system-files'
+import { isCommonProgram, isMistakenName, missingProgramGap } from './missing-program-gap'
 
 /** The number of characters of a command line that the cause record keeps. */
 const recordedLineMax = 300
@@ -141,10 +142,14 @@ export class HostComputer implements Computer {
   }
 
   noteMissingProgram(name: string): void {
-    // A stray option or line of YAML is a mistake on any computer.
-    if (!/^[a-z/][\w./+-]*$/.test(name)) return
-    const notice = this.adviceForMissing?.(name) ?? `This simulated computer has no ${name}.`
-    this.recordGap(refusedGap('program', name, notice))
+    if (!isMistakenName(name))
+      this.recordGap(missingProgramGap(name, this.adviceForMissing?.(name)))
+  }
+
+  noteFailedLookup(name: string): void {
+    const advice = this.adviceForMissing?.(name)
+    if (advice || isCommonProgram(name))
+      this.recordGap(guessedGap('program', name, missingProgramGap(name, advice).notice))
   }
 
   recordLine(line: string): CommandRecording {

@@ -1,21 +1,38 @@
 import { expect, it } from 'vitest'
 import { specFromFlags } from '../../hosts/server/cluster-flags'
-import { findGap } from '../../lab/inspections/gaps'
-import { scenario } from '../../testing/scenario/scenario'
-import { workstationAt } from '../../testing/workstation/workstation'
-import { missingSubcommands } from './foresee-gap'
+import { programLoaders } from './foresee-gap'
 
-const calls = [...missingSubcommands].flatMap(([name, words]) =>
-  words.split(' ').map((word) => `${name} ${word}`),
-)
-
-it.each(['minikube', 'kind', 'killercoda'])('%s refuses every missing subcommand', (preset) => {
-  const lab = scenario(specFromFlags({ preset, workers: '0' }))
-  lab.boot()
-  const { type } = workstationAt(lab)
-  const accepted = calls.filter((call) => {
-    const { stderr, exitCode } = type(call)
-    return !findGap(stderr, exitCode) && !stderr.includes('This simulated computer has no')
-  })
-  expect(accepted).toEqual([])
+it.each([
+  ['helm install a b --post-renderer x', 'refused option --post-renderer'],
+  ['helm upgrade a b --timeout x --verify', 'refused option --verify'],
+  ['helm install a b --qps 3 --post-renderer= --help', ''],
+  ['helm list --qps 3', 'ignored option --qps'],
+  ['helm install a oci://r/b', 'refused download oci://r/b'],
+  ['helm search hub a', 'refused program helm search hub, display only'],
+  ['helm instal', ''],
+  ['kubectl apply -f a --overwrite=false', 'refused option --overwrite'],
+  ['kubectl apply -f a --overwrite', ''],
+  ['k port-forward a 80 --address 0.0.0.0', 'ignored option --address'],
+  ['kubectl -n a neat get pods', 'refused program kubectl neat'],
+  ['kubectl gte pods', ''],
+  ['docker run nginx', 'refused program docker run'],
+  ['docker image prune', 'refused program docker image prune'],
+  ['docker build --secret a .', 'refused option --secret'],
+  ['docker build --platform a .', 'ignored option --platform'],
+  ['docker biuld', ''],
+  ['git commit -m a', 'refused program git commit'],
+  ['git clone --recursive a', 'ignored option --recursive'],
+  ['kind create cluster --wait 1m --image a', 'ignored option --image'],
+  ['kind load image-archive a', 'refused program kind load image-archive'],
+  ['minikube -p a dashboard', 'refused program minikube dashboard, display only'],
+  ['minikube addons configure metallb', 'refused program minikube addons configure'],
+  ['minikube start --driver docker --vm-driver=docker --cpus 2', 'ignored option --cpus'],
+  ['minikube start --driver=kvm2', 'ignored option --driver'],
+  ['minikube stop', ''],
+  ['minikube stop', 'refused program minikube stop', 'default'],
+])('foresees for `%s`: %s', async (line, expected, preset = 'minikube') => {
+  const [name = '', ...args] = line.split(' ')
+  const gap = (await programLoaders.get(name)?.())?.foreseeGap(args, specFromFlags({ preset }))
+  const note = gap?.isDisplayOnly ? ', display only' : ''
+  expect(gap ? `${gap.handling} ${gap.kind} ${gap.name}${note}` : '').toBe(expected)
 })

@@ -1,28 +1,30 @@
-// Decides from a call's first words, without running it, that it won't work on the user's computer.
+// Finds the gap that a call would reach on the user's computer, without running it.
+import type { ClusterSpec } from '../../lab/spec/spec'
+import type { Gap } from '../../std/gap'
 import type { UserFiles } from '../../userland/files/file-system'
 import { defaultPath } from '../../userland/shell/execute'
+import { isMistakenName, missingProgramGap } from '../login/missing-program-gap'
 import { adviceForMissing } from './missing-programs'
-import { adviceForSubcommand } from './missing-subcommands'
 
-/** The real subcommands that each stand-in refuses on every preset. A test runs each of them. */
-export const missingSubcommands = new Map([
-  [
-    'docker',
-    'attach commit compose container cp create exec history info inspect kill load logs network ps restart rm run save search start stats stop system top volume',
-  ],
-  [
-    'git',
-    'add branch checkout commit config diff fetch init log merge pull push remote status switch',
-  ],
-  ['helm', 'completion plugin push registry verify'],
-  ['kind', 'build completion'],
-  ['minikube', 'cache completion config cp dashboard logs mount pause podman-env unpause'],
+interface ForeseeingProgram {
+  /** Parses the words after the program's name as a real call does. Undefined if they reach no gap. */
+  foreseeGap(args: readonly string[], spec: ClusterSpec): Gap | undefined
+}
+
+/** Loads a program that refuses or ignores some of its subcommands and flags, by name. */
+export const programLoaders = new Map<string, () => Promise<ForeseeingProgram>>([
+  ['docker', () => import('./docker/docker')],
+  ['git', () => import('./git')],
+  ['helm', () => import('../helm/helm')],
+  ['k', () => import('../kubectl/kubectl')],
+  ['kind', () => import('./kind/kind')],
+  ['kubectl', () => import('../kubectl/kubectl')],
+  ['minikube', () => import('./minikube/minikube')],
 ])
 
-/** Returns why a call won't work, and what to use instead. Empty if no reason is known. */
-export function foreseeGap(files: UserFiles, [name = '', word = '']: readonly string[]): string {
-  if (!defaultPath.split(':').some((directory) => files.exists(`${directory}/${name}`)))
-    return adviceForMissing(name) ?? `This simulated computer has no ${name}.`
-  if (!missingSubcommands.get(name)?.split(' ').includes(word)) return ''
-  return `Kubarium doesn't simulate "${name} ${word}". ${adviceForSubcommand(name, word) ?? ''}`.trim()
+/** Undefined if the program is installed. */
+export function foreseeMissingProgram(files: UserFiles, name: string): Gap | undefined {
+  const isInstalled = defaultPath.split(':').some((path) => files.exists(`${path}/${name}`))
+  if (isInstalled || isMistakenName(name)) return undefined
+  return missingProgramGap(name, adviceForMissing(name))
 }

@@ -1,7 +1,10 @@
 // `git clone` of a public GitHub repository. It gets the files, but no history.
+
+import { ignoredOptions } from '../../api/machinery/not-simulated'
 import { cloneUrl, parseCloneUrl } from '../../lab/host/clone'
 import { type Task, wait } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
+import { type Gap, ignoredGap } from '../../std/gap'
 import { isLfsPointer } from '../../std/git-lfs'
 import { defineFlags } from '../../std/pflag/flags'
 import { parseFlagSet } from '../../std/pflag/parse'
@@ -9,10 +12,10 @@ import { parseTarArchive, type TarMember } from '../../std/tar-format'
 import type { UserFiles } from '../../userland/files/file-system'
 import { makePath } from '../../userland/files/make-path'
 import { absolute } from '../../userland/files/walk'
-import { reportUnsimulated } from '../../userland/shell/options'
+import { reportGap } from '../../userland/shell/options'
 import type { Process, Program } from '../../userland/shell/process'
 import { CliFailure, exitCodeOf, unwrapFile } from '../cobra/failure'
-import { missingSubcommand } from './missing-programs'
+import { missingSubcommand } from './missing-subcommands'
 
 const usage = 'git clone [-b BRANCH] https://github.com/OWNER/NAME [DIRECTORY]'
 const cloneFlags = defineFlags({
@@ -30,20 +33,35 @@ const printError = ({ errors }: Process, line: string) => errors.write(bytesOf(`
 export const git: Program = (process) =>
   exitCodeOf(process.computer, clone(process), ({ message }) => printError(process, message))
 
-function* clone(process: Process): Task<void> {
-  const { computer, files } = process
-  const [, verb = 'help', ...args] = process.args
-  if (/^(--)?(help|version)$/.test(verb))
-    return yield* process.print(`This is Kubarium's stand-in for git. It has only:\n  ${usage}\n`)
+const asksForHelp = (verb: string) => /^(--)?(help|version)$/.test(verb)
+
+/** Returns the failure of a subcommand or a flag that isn't simulated. Undefined if there is none. */
+function refusalOf([verb = 'help', ...args]: readonly string[]): CliFailure | undefined {
+  if (asksForHelp(verb)) return undefined
   if (verb !== 'clone')
-    throw missingSubcommand(
+    return missingSubcommand(
       `git ${verb}`,
       'Use "git clone -b BRANCH URL", which gets files without their history.',
     )
+  const flag = parseFlagSet(cloneFlags, args).error?.unknownFlag
+  return flag ? missingSubcommand(`git clone ${flag}`, `Use "${usage}".`) : undefined
+}
+
+const ignoredFlagsGap = (args: readonly string[]) =>
+  ignoredOptions(args.filter((arg) => /^--(recurs|filter)/.test(arg)))
+
+export const foreseeGap = (args: readonly string[]): Gap | undefined =>
+  refusalOf(args)?.gap ?? ignoredFlagsGap(args)
+
+function* clone(process: Process): Task<void> {
+  const { computer, files } = process
+  const [, verb = 'help', ...args] = process.args
+  if (asksForHelp(verb))
+    return yield* process.print(`This is Kubarium's simulation of git. It has only:\n  ${usage}\n`)
+  const refusal = refusalOf([verb, ...args])
+  if (refusal) throw refusal
   const { flags, error } = parseFlagSet(cloneFlags, args)
   const [address, given, extra] = flags.operands
-  if (error?.unknownFlag)
-    throw missingSubcommand(`git clone ${error.unknownFlag}`, `Use "${usage}".`)
   if (error || !address || extra) throw new CliFailure(`usage: ${usage}`, 129)
   const [name, ref] = [repositoryUrl.exec(address)?.[1], flags.text('branch')]
   if (!name || !computer.download)
@@ -55,10 +73,8 @@ function* clone(process: Process): Task<void> {
   const existing = files.list(directory)
   if (existing.ok ? existing.value.length > 0 : files.exists(directory))
     throw fatal(`destination path '${directory}' already exists and is not an empty directory.`)
-  yield* reportUnsimulated(
-    process,
-    args.filter((arg) => /^--(recurs|filter)/.test(arg)),
-  )
+  const ignored = ignoredFlagsGap(args)
+  if (ignored) yield* reportGap(process, ignored)
   if (!flags.is('quiet')) yield* printError(process, `Cloning into '${directory}'...`)
   const url = cloneUrl({ name, ref })
   if (!parseCloneUrl(url)) throw fatal(`repository '${address}' not found`)
@@ -103,5 +119,6 @@ function* warn(process: Process, text: string, members: readonly TarMember[]): T
     .map(({ path }) => path)
     .join(', ')
   const more = members.length > listedFilesMax ? ` and ${members.length - listedFilesMax} more` : ''
-  if (names) yield* printError(process, `kubarium: ${text}: ${names}${more}.`)
+  const gap = ignoredGap('download', names, `${text}: ${names}${more}.`)
+  if (names) yield* printError(process, `kubarium: ${process.computer.recordGap(gap)}`)
 }

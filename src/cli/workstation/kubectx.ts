@@ -1,5 +1,6 @@
 // `kubectx` and `kubens`. Like upstream's shell scripts, they run kubectl.
 import { type Task, wait } from '../../sim/task'
+import { refusedGap } from '../../std/gap'
 import { makePath } from '../../userland/files/make-path'
 import { startChild } from '../../userland/shell/child'
 import type { Process } from '../../userland/shell/process'
@@ -61,7 +62,16 @@ function* run(process: Process, setting: Setting): Task<number> {
   if (arg === '-c' || arg === '--current') return yield* print(process, `${setting.current}\n`)
   if (arg === '-h' || arg === '--help') return yield* print(process, `USAGE: ${usage}\n`)
   if (rest.length > 0 || /^-.|=/.test(arg))
-    return yield* fail(process, `Kubarium simulates only "${usage}". Use "kubectl config".`)
+    return yield* fail(
+      process,
+      process.computer.recordGap(
+        refusedGap(
+          'operand',
+          `${program} ${arg}`,
+          `Kubarium simulates only "${usage}". Use "kubectl config".`,
+        ),
+      ),
+    )
   const path = `${variables.get('HOME')}/.kube/${setting.historyFile}`
   const previous = files.read(path)
   const name = arg === '-' ? previous.ok && previous.value : arg

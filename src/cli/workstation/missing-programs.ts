@@ -1,6 +1,6 @@
 // What to use instead of the programs that tutorials expect and the user's computer doesn't have.
 // They aren't in PATH, so that a script's `command -v podman` fails.
-import { CliFailure } from '../cobra/failure'
+import { missingProgramGap } from '../login/missing-program-gap'
 
 const ownTerminal = '"Use my own kubectl" or "npm run serve" in a clone of Kubarium'
 
@@ -54,12 +54,9 @@ const alternatives: readonly (readonly [names: string, advice: string])[] = [
 export function adviceForMissing(name: string): string | undefined {
   const [, text] = alternatives.find(([names]) => names.split(' ').includes(name)) ?? []
   const placeholder = /(?<=own |-- )NAME/
-  return text && `This simulated computer has no ${name}, so ${text.replace(placeholder, name)}.`
+  const problem = missingProgramGap(name).notice.slice(0, -1)
+  return text && `${problem}, so ${text.replace(placeholder, name)}.`
 }
-
-/** The failure of a subcommand that isn't simulated. It has the exit code of a missing program. */
-export const missingSubcommand = (command: string, instead: string): CliFailure =>
-  new CliFailure(`Kubarium doesn't simulate "${command}". ${instead}`, 127)
 
 /** Like `adviceForMissing`, for the tools that users expect on a machine after `ssh`. */
 export const adviceOnMachine = (name: string): string | undefined =>

@@ -1,5 +1,6 @@
 import { type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
+import { refusedGap } from '../../std/gap'
 import type { HttpResponse, NetworkError } from '../../userland/net/network'
 import { standInAddress } from '../../userland/net/stand-in-sites'
 import { hostHeader, type ParsedUrl, parseUrl, resolveRedirect } from '../../userland/net/url'
@@ -37,7 +38,8 @@ function* get(process: Process, url: ParsedUrl): Task<HttpResponse | string> {
   if (download) return 'reason' in download ? download.message : download
   if (!computer.download && isPublicUrl(url)) {
     const address = (yield* resolveAddress(process, host)) ?? standInAddress
-    if (address === standInAddress) return noInternet
+    if (address === standInAddress)
+      return computer.recordGap(refusedGap('download', `${scheme}://${host}${path}`, noInternet))
   }
   const outgoing = scheme === 'https' ? { ...request, tls: host } : request
   const result = yield* wait(computer.network.http(host, port, outgoing, timeout))

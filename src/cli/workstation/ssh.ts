@@ -3,13 +3,17 @@ import { ReceiveBuffer } from '../../client/receive-buffer'
 import type { ProcessEnv } from '../../sim/process'
 import { type Future, firstOf, type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
+import { reportUnsimulated } from '../../userland/shell/options'
 import type { Process, Program } from '../../userland/shell/process'
+import { inputOf } from '../../userland/shell/streams'
 import { BackgroundRead } from '../kubectl/pods/background-read'
 import { type EditSession, editorBridges } from '../login/editor-bridge'
 import { type SshInput, type SshOutput, type SshRequest, sshPort } from '../login/ssh-protocol'
 
 const resolveTimeout = seconds(10)
 const takesValue = /^-[bcDEeFIiJLlmOopQRSWw]$/
+/** The options for forwarding, jump hosts and the background. */
+const ignoredOption = /^-[fgnqTv]*[DfJLNRW]/
 
 /**
  * The OpenSSH client, `ssh worker-1 [command]`. Runs a shell or a command on another machine over
@@ -17,11 +21,16 @@ const takesValue = /^-[bcDEeFIiJLlmOopQRSWw]$/
  */
 export function ssh(env: ProcessEnv): Program {
   return function* (process) {
-    const { target, command, wantsTerminal } = parseArguments(process.args.slice(1))
+    const { target, command, options } = parseArguments(process.args.slice(1))
+    const wantsTerminal = options.some((option) => /^-t+$/.test(option))
     if (target === undefined) {
       yield* process.errors.write('usage: ssh [-t] destination [command [argument ...]]\n')
       return 255
     }
+    yield* reportUnsimulated(
+      process,
+      options.filter((option) => ignoredOption.test(option)),
+    )
     const host = target.split('@').at(-1) as string
     const hasTerminal = process.terminal && (command.length === 0 || wantsTerminal)
     const { terminal } = process
@@ -54,7 +63,9 @@ export function ssh(env: ProcessEnv): Program {
         terminal && editorBridges.get(terminal)?.open({ ...edit, path: `${host}:${path}` })
       remoteEdit?.edited.onDone((text) => send({ type: 'edited', id, text }))
     }
-    let pendingRead: BackgroundRead | undefined = new BackgroundRead(process.input)
+    let pendingRead: BackgroundRead | undefined = new BackgroundRead(
+      options.includes('-n') ? inputOf('') : process.input,
+    )
     try {
       let next = received.receive()
       for (;;) {
@@ -95,14 +106,14 @@ export function ssh(env: ProcessEnv): Program {
 function parseArguments(args: readonly string[]) {
   const command = [...args]
   let target: string | undefined
-  let wantsTerminal = false
+  const options: string[] = []
   while (command[0] !== undefined && (command[0].startsWith('-') || target === undefined)) {
     const arg = command.shift() as string
-    wantsTerminal ||= /^-t+$/.test(arg)
+    if (arg.startsWith('-')) options.push(arg)
     if (takesValue.test(arg)) command.shift()
     else if (!arg.startsWith('-')) target = arg
   }
-  return { target, command, wantsTerminal }
+  return { target, command, options }
 }
 
 /** The simulated network reports an unknown name as `no route`, like an unknown address. */

@@ -29,7 +29,7 @@ export function userTools(env: ProcessEnv, options: UserToolsOptions): UserTools
   const programs = {
     code: pageEditor,
     docker: lazyProgram(dockerModule, ({ docker }) => {
-      return (process) => docker(options.docker, process, process.args.slice(1))
+      return (process) => docker.run(options.docker, process, process.args.slice(1))
     }),
     git: lazyProgram(gitModule, ({ git }) => git),
     helm: helmProgram(dial),

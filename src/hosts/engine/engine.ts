@@ -158,9 +158,17 @@ export class Engine implements LabChannel {
 
   async #inspectSupport({ kind, calls }: SupportRequest): Promise<Inspection | undefined> {
     await this.#queue.whenWritable
-    const { foreseeGap } = await import('../../cli/workstation/foresee-gap')
-    const files = this.cluster.homeDirectory
-    return files && { kind, gaps: calls.map((call) => foreseeGap(files, call)) }
+    const { foreseeMissingProgram, programLoaders } = await import(
+      '../../cli/workstation/foresee-gap'
+    )
+    const { homeDirectory: files, spec } = this.cluster
+    if (!files) return undefined
+    const gaps = calls.map(
+      async ([name = '', ...args]) =>
+        foreseeMissingProgram(files, name) ??
+        (await programLoaders.get(name)?.())?.foreseeGap(args, spec),
+    )
+    return { kind, gaps: await Promise.all(gaps) }
   }
 
   async #inspectComponent(request: ComponentRequest): Promise<Inspection | undefined> {

@@ -1,6 +1,7 @@
 // What a workshop asks the user's computer: how typed lines ended, and which commands it lacks.
 import type { ActionId } from '../../sim/actions'
 import type { GapEntry } from '../../sim/gap-record'
+import type { Gap } from '../../std/gap'
 
 /** A line that a shell ran on the user's computer or on a machine. Shells in pods report none. */
 export interface LineOutcome {
@@ -30,12 +31,12 @@ export interface LinesInspection {
 
 export interface SupportRequest {
   readonly kind: 'support'
-  /** The first words of each call of a program. */
+  /** The words of each call of a program, from its name on. */
   readonly calls: readonly (readonly string[])[]
 }
 
 export interface SupportInspection {
   readonly kind: 'support'
-  /** For each call, why it won't work and what to use instead. Empty if no reason is known. */
-  readonly gaps: readonly string[]
+  /** For each call, the gap that its words alone show. Undefined if they show none. */
+  readonly gaps: readonly (Gap | undefined)[]
 }

@@ -76,6 +76,8 @@ export interface Computer extends GapRecorder {
   recordProgram?(args: readonly string[]): CommandRecording
   /** Records that the current process has called a program that a real computer may have. */
   noteMissingProgram?(name: string): void
+  /** Like `noteMissingProgram`, if the process only tested for it, as `command -v` does. */
+  noteFailedLookup?(name: string): void
   /** Like `recordProgram`, for a whole line that the user has typed. */
   recordLine?(line: string): CommandRecording
   /**

@@ -49,11 +49,11 @@ export function keepsRunning(command: string): boolean {
   })
 }
 
-/** Returns the first two words of each program in a command, outside its quotes and here-documents. */
+/** Returns the words of each program in a command, outside its quotes and here-documents. */
 export const callsIn = (command: string): readonly (readonly string[])[] =>
-  simpleCommands(command)
-    .map(([name = '', second = '']) => [name, second])
-    .filter(([name = '']) => /^[a-z][\w-]+$|^k$/.test(name) && !shellWords.has(name))
+  simpleCommands(command).filter(
+    ([name = '']) => /^[a-z][\w-]+$|^k$/.test(name) && !shellWords.has(name),
+  )
 
 /** Returns the images of a command or a manifest whose programs Kubarium doesn't have. */
 export function standInsIn(text: string): readonly string[] {

@@ -102,7 +102,7 @@ describe('commands', () => {
 
   it('name their programs and stand-ins', () => {
     const calls = callsIn('cd a && A=1 sudo -u me docker run "b | c" <d|e> | jq . # it\'s; no')
-    expect(calls.map((call) => call.join(' '))).toEqual(['docker run', 'jq .'])
+    expect(calls.map((call) => call.join(' '))).toEqual(["docker run '' x", 'jq .'])
     expect(standInsIn('--image=me/a:1 image: "me/b" image: library/nginx')).toEqual([
       'me/a:1',
       'me/b',

@@ -1,13 +1,29 @@
 import type { LabChannel } from '../../lab/lab'
+import type { Gap } from '../../std/gap'
 import { clusterTools } from '../format/first-words'
 import { callsIn, opensShell } from '../format/needs'
 import type { Command } from '../format/workshop'
 
 /** Returns why each of a page's commands won't work on the user's computer, where that is known. */
-export async function foreseeGaps(
+export async function foreseeRefusals(
   lab: LabChannel,
   commands: readonly Command[],
 ): Promise<ReadonlyMap<Command, string>> {
+  const refusals = [...(await foreseeGaps(lab, commands))].flatMap(([command, gaps]) => {
+    const gap = gaps.find(({ handling }) => handling === 'refused')
+    return gap ? [[command, gap.notice] as const] : []
+  })
+  return new Map(refusals)
+}
+
+/**
+ * Returns the gaps that the words of a page's commands show, without running them. A command may
+ * have placeholders. One without gaps is left out.
+ */
+export async function foreseeGaps(
+  lab: LabChannel,
+  commands: readonly Command[],
+): Promise<ReadonlyMap<Command, readonly Gap[]>> {
   const all = commands.map(({ text }) => text).join('\n')
   const defined = [
     ...all.matchAll(/\b(?:alias|function) ([\w-]+)|^([\w-]+) ?\(\)|\bapt(?:-get)? (.*)/gm),
@@ -25,9 +41,10 @@ export async function foreseeGaps(
   })
   const found = await lab.inspect({ kind: 'support', calls: calls.map(({ words }) => words) })
   const gaps = found?.kind === 'support' ? found.gaps : []
-  return new Map(
-    calls
-      .flatMap(({ command }, index) => (gaps[index] ? [[command, gaps[index]] as const] : []))
-      .reverse(),
-  )
+  const byCommand = new Map<Command, readonly Gap[]>()
+  for (const [index, { command }] of calls.entries()) {
+    const gap = gaps[index]
+    if (gap) byCommand.set(command, [...(byCommand.get(command) ?? []), gap])
+  }
+  return byCommand
 }

@@ -1,5 +1,6 @@
 // Applies the `dependencies` of `Chart.yaml` to the subcharts. Helm's `ProcessDependencies`.
 
+import { refusedGap } from '../../../std/gap'
 import { goQuote } from '../../../std/go-text'
 import { fieldOf, isPlainObject } from '../../../std/plain-object'
 import { parseConstraint, parseVersion } from '../templates/semver'
@@ -42,7 +43,10 @@ export function checkInstallable(chart: Chart): void {
 export function processDependencies(root: Chart, userValues: Values, log?: Log): Chart {
   let count = 0
   const select = (original: Chart, outerValues: Values, prefix: string): Chart => {
-    if (count++ > subchartsMax) throw new HelmError(`more than ${subchartsMax} subcharts`)
+    if (count++ > subchartsMax)
+      throw new HelmError(
+        refusedGap('field', 'dependencies', `more than ${subchartsMax} subcharts`),
+      )
     if (!original.metadata.dependencies) return original
     const chart = applyAliases(original, original.metadata.dependencies)
     const values = coalesceValues(chart, outerValues)

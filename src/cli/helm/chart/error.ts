@@ -1,5 +1,5 @@
 import { errorText, type FileResult } from '../../../userland/files/errno'
-import { CliFailure } from '../../cobra/failure'
+import { CliFailure, reword } from '../../cobra/failure'
 
 /** An expected failure. Helm prints `Error: ` and the message, and exits with 1. */
 export class HelmError extends CliFailure {}
@@ -9,7 +9,9 @@ export function withContext<T>(context: string, action: () => T): T {
   try {
     return action()
   } catch (error) {
-    throw error instanceof CliFailure ? new HelmError(`${context}: ${error.message}`) : error
+    throw error instanceof CliFailure
+      ? new HelmError(reword([error], `${context}: ${error.message}`))
+      : error
   }
 }
 

@@ -1,6 +1,7 @@
 // Builds a chart from a directory, an archive or a list of files. Helm's `loader` package.
 
 import type { Bytes } from '../../../std/bytes'
+import { refusedGap } from '../../../std/gap'
 import { groupBy } from '../../../std/group-by'
 import type { UserFiles } from '../../../userland/files/file-system'
 import { isGzipped } from '../../../userland/shell/gzip'
@@ -39,7 +40,8 @@ export function chartFromFiles(files: readonly ChartFile[]): Chart {
 }
 
 function assemble(all: readonly ChartFile[], budget: SizeBudget, depth: number): Chart {
-  if (depth > subchartDepthMax) throw new HelmError('subcharts are nested too deeply')
+  if (depth > subchartDepthMax)
+    throw new HelmError(refusedGap('field', 'dependencies', 'subcharts are nested too deeply'))
   const contents = new Map(all.map(({ name, data }) => [name, data]))
   const load = <T>(name: string, parse: (data: Bytes) => T): T | undefined => {
     const data = contents.get(name)

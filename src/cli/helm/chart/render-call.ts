@@ -19,6 +19,7 @@ export function templateHost({ env }: Call, log: string[] = []): TemplateHost {
     now: Math.floor(env.now() / 1000),
     random: () => env.random(2 ** 30) / 2 ** 30,
     log: (line) => log.push(line),
+    recordGap: (gap) => env.recordGap(gap),
   }
 }
 

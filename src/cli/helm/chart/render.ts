@@ -85,7 +85,7 @@ export function renderFiles(
   { release, capabilities, host, skipSchemaValidation }: RenderOptions,
 ): ReadonlyMap<string, string> {
   const rootValues = coalesceValues(root, userValues, { log: host.log })
-  if (!skipSchemaValidation) validateValues(root, rootValues, host.log)
+  if (!skipSchemaValidation) validateValues(root, rootValues, host)
   const shared = {
     Capabilities: capabilitiesObject(capabilities),
     Release: {

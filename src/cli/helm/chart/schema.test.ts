@@ -4,7 +4,7 @@ import { schemaReport } from './schema'
 it('warns about a remote reference, and checks the rest', () => {
   const schema = { required: ['b'], properties: { a: { $ref: 'https://example.com/a.json#/x' } } }
   const log: string[] = []
-  const report = schemaReport(JSON.stringify(schema), { a: 1 }, (line) => log.push(line))
+  const report = schemaReport(JSON.stringify(schema), { a: 1 }, { log: (line) => log.push(line) })
   expect(report).toBe("- at '': missing property 'b'\n")
   expect(log.join()).toContain("doesn't check references to https://example.com/a.json")
 })

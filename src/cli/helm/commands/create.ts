@@ -3,7 +3,7 @@ import { absolute } from '../../../userland/files/walk'
 import { scaffold } from '../bundled'
 import type { Command } from '../call'
 import { HelmError } from '../chart/error'
-import { unsimulatedFlags } from '../flags'
+import { refusedFlags } from '../flags'
 import { writeFile } from '../repository/files'
 
 const chartName = /^[a-zA-Z0-9._-]+$/
@@ -13,7 +13,7 @@ export const create: Command = {
   short: 'create a directory with a new chart, which runs nginx',
   usage: 'NAME',
   args: [1, 1],
-  flags: unsimulatedFlags('starter='),
+  flags: refusedFlags('starter='),
   *run(call) {
     const { files } = call.env
     const [operand = ''] = call.args

@@ -2,7 +2,7 @@ import { joinPath } from '../../../std/go-path'
 import type { Call, Command } from '../call'
 import type { Chart, Dependency } from '../chart/chart'
 import { loadChart } from '../chart/load'
-import { boolFlag, stringFlag, unsimulatedFlags } from '../flags'
+import { boolFlag, refusedFlags, stringFlag, unsimulatedFlags } from '../flags'
 import { formatTable } from '../output'
 import { buildDependencies, updateDependencies } from '../repository/dependencies'
 import { namesIn } from '../repository/files'
@@ -58,7 +58,8 @@ const downloading: Partial<Command> = {
   flags: [
     boolFlag('skip-refresh', 'use the cached indexes'),
     ...getterFlags,
-    ...unsimulatedFlags('verify keyring= plain-http'),
+    ...refusedFlags('verify'),
+    ...unsimulatedFlags('keyring= plain-http'),
   ],
 }
 

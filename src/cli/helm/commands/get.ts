@@ -4,7 +4,7 @@ import { sortKeys } from '../../../std/go-text'
 import { yamlText } from '../../kubectl/printers/yaml'
 import type { Call, Command } from '../call'
 import { joinManifests } from '../chart/manifests'
-import { boolFlag, unsimulatedFlags } from '../flags'
+import { boolFlag, refusedFlags } from '../flags'
 import { outputFlag, printOutput } from '../output'
 import { revisionFlag } from '../release/flags'
 import { formatRelease } from '../release/print'
@@ -32,7 +32,7 @@ export const get: Command = {
       ...textCommand('all', 'print the values, hooks, manifest and notes', (release) =>
         formatRelease(release, { hasChart: true, hasDetails: true }),
       ),
-      flags: [revisionFlag, ...unsimulatedFlags('template=')],
+      flags: [revisionFlag, ...refusedFlags('template=')],
     },
     textCommand('hooks', "print the hooks' manifests", ({ hooks = [] }) => joinManifests(hooks)),
     textCommand('manifest', 'print the rendered objects', ({ manifest = '' }) => `${manifest}\n`),

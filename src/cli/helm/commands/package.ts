@@ -4,7 +4,7 @@ import { archiveOf } from '../chart/archive'
 import { checkDependencies } from '../chart/dependencies'
 import { HelmError, withContext } from '../chart/error'
 import { loadChart } from '../chart/load'
-import { boolFlag, stringFlag, unsimulatedFlags } from '../flags'
+import { boolFlag, refusedFlags, stringFlag, unsimulatedFlags } from '../flags'
 import { updateDependencies } from '../repository/dependencies'
 import { writeFile } from '../repository/files'
 import { getterFlags } from '../repository/getter'
@@ -23,7 +23,8 @@ export const packageCommand: Command = {
     stringFlag('destination', 'the directory for the archive', { short: 'd', default: '.' }),
     stringFlag('version', "replace the chart's version"),
     ...getterFlags,
-    ...unsimulatedFlags('sign key= keyring= passphrase-file= plain-http'),
+    ...refusedFlags('sign'),
+    ...unsimulatedFlags('key= keyring= passphrase-file= plain-http'),
   ],
   *run(call) {
     const { args, flags, env } = call

@@ -3,7 +3,7 @@ import type { Command } from '../call'
 import { unpackArchive } from '../chart/archive'
 import { HelmError } from '../chart/error'
 import { chartFromFiles } from '../chart/load'
-import { boolFlag, stringFlag, unsimulatedFlags } from '../flags'
+import { boolFlag, refusedFlags, stringFlag } from '../flags'
 import { writeFile } from '../repository/files'
 import { chartPathFlags, downloadChart } from '../repository/locate'
 
@@ -19,7 +19,7 @@ export const pull: Command = {
     stringFlag('destination', 'the directory to write to', { short: 'd', default: '.' }),
     boolFlag('untar', 'unpack the chart'),
     stringFlag('untardir', 'the directory to unpack in, below the destination', { default: '.' }),
-    ...unsimulatedFlags('prov'),
+    ...refusedFlags('prov'),
   ],
   *run(call) {
     const { files } = call.env

@@ -1,5 +1,6 @@
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
+import { type Gap, refusedGap } from '../../../std/gap'
 import { compareText } from '../../../std/go-text'
 import { groupBy } from '../../../std/group-by'
 import { compileGoRegexp } from '../../../std/regex/go-regexp'
@@ -94,16 +95,23 @@ function keywordFinder({ args, flags }: Call): (line: string) => number {
   return (line) => expression.search(line, 0)?.[0] ?? -1
 }
 
+export const hubGap: Gap = {
+  ...refusedGap(
+    'program',
+    'helm search hub',
+    `Kubarium only downloads files, and doesn't query Artifact Hub. Search https://artifacthub.io in your browser, then run "helm repo add" and "helm search repo".\n${builtInHint}`,
+  ),
+  isDisplayOnly: true,
+}
+
 const hub: Command = {
   name: 'hub',
-  short: 'search Artifact Hub (not simulated)',
+  short: 'search Artifact Hub (not available here)',
   usage: '[KEYWORD]',
   args: [0],
   flags: [...resultFlags, ...redundantFlags('endpoint= list-repo-url')],
   run() {
-    throw new HelmError(
-      `Kubarium only downloads files, and doesn't query Artifact Hub. Search https://artifacthub.io in your browser, then run "helm repo add" and "helm search repo".\n${builtInHint}`,
-    )
+    throw new HelmError(hubGap)
   },
 }
 

@@ -82,7 +82,7 @@ function* lintValues(
   if (!defaults.ok) return yield ['ERROR', `unable to parse YAML: ${defaults.error}`]
   if (skipSchemaValidation) return
   const values = coalesceTables(copyValues(overrides), defaults.value)
-  const report = schemaReport(contentOf(files, 'values.schema.json'), values, undefined)
+  const report = schemaReport(contentOf(files, 'values.schema.json'), values)
   if (report) yield ['ERROR', report]
 }
 

@@ -2,6 +2,7 @@
 
 import { apiVersionOf, resourcePath } from '../../../api/object'
 import type { Task } from '../../../sim/task'
+import { refusedGap } from '../../../std/gap'
 import { fail } from '../../../std/go-template/syntax'
 import type { ObjectList } from '../../kubectl/client'
 import { statusOf } from '../../kubectl/failure'
@@ -9,7 +10,7 @@ import type { Call } from '../call'
 import type { Capabilities } from '../chart/capabilities'
 import { HelmError } from '../chart/error'
 import { templateHost } from '../chart/render-call'
-import type { TemplateHost } from '../templates/host'
+import { failWithGap, type TemplateHost } from '../templates/host'
 
 /** Helm's `getCapabilities`. */
 export function* clusterCapabilities(call: Call): Task<Capabilities> {
@@ -44,7 +45,8 @@ export function* renderWithHost<T>(
     const lookup = (...query: Query) => {
       const key = query.join(' ')
       if (!answers.has(key)) pending.set(key, query)
-      if (answers.size + pending.size > lookupsMax) fail(`more than ${lookupsMax} lookups`)
+      if (answers.size + pending.size > lookupsMax)
+        failWithGap(refusedGap('program', 'lookup', `more than ${lookupsMax} lookups`))
       const answer = answers.get(key) ?? {}
       return typeof answer === 'string' ? fail(answer) : answer
     }
@@ -62,7 +64,13 @@ export function* renderWithHost<T>(
     if (result instanceof HelmError) throw result
     return result
   }
-  throw new HelmError(`the chart has a chain of more than ${passesMax} dependent calls of lookup`)
+  throw new HelmError(
+    refusedGap(
+      'program',
+      'lookup',
+      `the chart has a chain of more than ${passesMax} dependent calls of lookup`,
+    ),
+  )
 }
 
 function* fetchAnswer({ client }: Call, [apiVersion, kind, namespace, name]: Query): Task<Answer> {

@@ -1,6 +1,7 @@
 // The flags that several release commands share.
 
 import type { Task } from '../../../sim/task'
+import { ignoredGap } from '../../../std/gap'
 import type { Flag } from '../../../std/pflag/flags'
 import type { Call } from '../call'
 import { HelmError } from '../chart/error'
@@ -91,9 +92,12 @@ export function* validateWaitFlag(call: Call): Task<void> {
       `--wait=${value} is deprecated (boolean value) and can be replaced with --wait=${value === 'true' ? 'watcher' : 'hookOnly'}`,
     )
   } else if (value === 'legacy') {
-    yield* call.printError(
-      "Warning: Kubarium doesn't simulate --wait=legacy, and uses --wait=watcher",
+    const gap = ignoredGap(
+      'option',
+      '--wait=legacy',
+      "Kubarium doesn't simulate --wait=legacy, and uses --wait=watcher",
     )
+    yield* call.printError(`Warning: ${call.env.recordGap(gap)}`)
   } else if (value !== 'watcher' && value !== 'hookOnly') {
     throw new HelmError(
       `invalid argument "${value}" for "--wait" flag: invalid wait input "${value}". Valid inputs are watcher, hookOnly, and legacy`,

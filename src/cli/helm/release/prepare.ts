@@ -11,7 +11,7 @@ import { HelmError } from '../chart/error'
 import { joinManifests, type Manifest } from '../chart/manifests'
 import { renderChart } from '../chart/render'
 import { readValueFlags, valueFlags } from '../chart/value-flags'
-import { boolFlag, unsimulatedFlags } from '../flags'
+import { boolFlag, refusedFlags, unsimulatedFlags } from '../flags'
 import { outputFormat } from '../output'
 import { updateDependencies } from '../repository/dependencies'
 import { chartPathFlags, locateChart } from '../repository/locate'
@@ -34,7 +34,8 @@ export const chartFlags: readonly Flag[] = [
   ...chartPathFlags,
   boolFlag('dependency-update', 'download missing dependencies first'),
   boolFlag('skip-schema-validation', 'ignore values.schema.json'),
-  ...unsimulatedFlags('enable-dns post-renderer= post-renderer-args='),
+  ...refusedFlags('post-renderer='),
+  ...unsimulatedFlags('enable-dns post-renderer-args='),
 ]
 
 /** What the user asked to install, or to upgrade to. */

@@ -2,6 +2,7 @@
 
 import type { Task } from '../../../sim/task'
 import type { Bytes } from '../../../std/bytes'
+import { refusedGap } from '../../../std/gap'
 import { joinPath } from '../../../std/go-path'
 import { reasonPhrases } from '../../../userland/net/statuses'
 import type { Call } from '../call'
@@ -23,7 +24,11 @@ export const schemeOf = (url: string): string => /^([a-z][\w+.-]*):\/\//i.exec(u
 
 export const ociError = (url: string): HelmError =>
   new HelmError(
-    `${url} is in an OCI registry. Kubarium can't pull from one: registries require a token, and don't let web pages read them.\n${alternatives}`,
+    refusedGap(
+      'download',
+      url,
+      `${url} is in an OCI registry. Kubarium can't pull from one: registries require a token, and don't let web pages read them.\n${alternatives}`,
+    ),
   )
 
 /** Returns the scheme of a URL. Throws unless `fetchFile` supports it. */

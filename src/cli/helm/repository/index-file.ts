@@ -5,6 +5,7 @@ import { sha256Of } from '../../../api/pki/signature'
 import type { Micros } from '../../../sim/time'
 import { type Bytes, textOf } from '../../../std/bytes'
 import { parseJsonIndex, restoreIndex } from '../../../std/chart-index'
+import { refusedGap } from '../../../std/gap'
 import { groupBy } from '../../../std/group-by'
 import { fieldOf, isPlainObject } from '../../../std/plain-object'
 import type { Metadata } from '../chart/chart'
@@ -37,7 +38,13 @@ export function parseIndex(bytes: Bytes): Index {
   if (bytes === '') throw new HelmError('empty index.yaml file')
   const json = parseJsonIndex(textOf(bytes))
   if (!json && bytes.length > yamlBytesMax) {
-    throw new HelmError(`Kubarium can't read this index of more than ${yamlBytesMax / 2 ** 20} MiB`)
+    throw new HelmError(
+      refusedGap(
+        'download',
+        'index.yaml',
+        `Kubarium can't read this index of more than ${yamlBytesMax / 2 ** 20} MiB`,
+      ),
+    )
   }
   const document = json ?? loadValues(bytes)
   if (!fieldOf(document, 'apiVersion')) throw new HelmError('no API version specified')

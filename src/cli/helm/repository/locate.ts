@@ -7,7 +7,7 @@ import type { Chart, ChartFile } from '../chart/chart'
 import { HelmError, withContext } from '../chart/error'
 import { chartFromArchive, loadChart } from '../chart/load'
 import { inContext } from '../errors'
-import { boolFlag, stringFlag, unsimulatedFlags } from '../flags'
+import { boolFlag, refusedFlags, stringFlag, unsimulatedFlags } from '../flags'
 import { builtInHint } from './built-in'
 import { readFile, writeFile } from './files'
 import { fetchFile, getterFlags, resolveUrl, schemeOf } from './getter'
@@ -23,7 +23,8 @@ export const chartPathFlags: readonly Flag[] = [
   ...versionFlags,
   stringFlag('repo', "the URL of the chart's repository"),
   ...getterFlags,
-  ...unsimulatedFlags('verify keyring= plain-http'),
+  ...refusedFlags('verify'),
+  ...unsimulatedFlags('keyring= plain-http'),
 ]
 
 /** Returns the constraint of `versionFlags`. Empty if there is none. */

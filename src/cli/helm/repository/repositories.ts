@@ -1,6 +1,7 @@
 // The user's `repositories.yaml`, and the cached index of each repository in it.
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
+import { ProgramError, recordError } from '../../../std/gap'
 import { fieldOf } from '../../../std/plain-object'
 import type { Call } from '../call'
 import { loadValues } from '../chart/decode'
@@ -67,6 +68,7 @@ export function* updateIndexes(call: Call, repositories: readonly Repository[]):
       yield* downloadIndex(call, { name, url })
       yield* call.print(`...Successfully got ${update}\n`)
     } catch (error) {
+      if (error instanceof ProgramError) recordError(call.env, error)
       const address = isUnmanaged ? '' : ` (${url})`
       yield* call.print(`...Unable to get ${update}${address}:\n\t${messageOf(error)}\n`)
       failed.push(url)

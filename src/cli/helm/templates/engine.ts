@@ -1,5 +1,6 @@
 // Renders a chart's templates: Helm's `engine.Engine`.
 
+import { type Gap, refusedGap } from '../../../std/gap'
 import { ExecError, executeTemplate, isLimitError } from '../../../std/go-template/execute'
 import { builtinFunctions } from '../../../std/go-template/functions'
 import {
@@ -49,7 +50,13 @@ export function renderTemplates(
   try {
     return withLimits(() => new Engine(host).render(sorted))
   } catch (error) {
-    throw error instanceof TemplateError ? new TemplateError(formatError(error)) : error
+    if (!(error instanceof TemplateError)) throw error
+    const message = formatError(error)
+    let cause: unknown = error
+    while (cause instanceof Error) cause = cause.cause
+    if (cause) host.recordGap?.(cause as Gap)
+    else if (isLimitError(error)) host.recordGap?.(refusedGap('operand', 'templates/', message))
+    throw new TemplateError(message)
   }
 }
 

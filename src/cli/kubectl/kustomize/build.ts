@@ -1,6 +1,7 @@
 import type { KubeObject } from '../../../api/object'
 import type { Task } from '../../../sim/task'
 import { type Bytes, bytesOf, textOf } from '../../../std/bytes'
+import { refusedGap } from '../../../std/gap'
 import { parseYaml } from '../../../std/yaml-text'
 import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
@@ -130,7 +131,8 @@ function* resourcesAt(
     return yield* accumulate(call, real.ok ? real.value : absolutePath, depth + 1)
   }
   const real = files.realPath(absolutePath)
-  if (real.ok && !real.value.startsWith(`${directory}/`)) {
+  const isRestricted = call.flags.text('load-restrictor') !== 'LoadRestrictionsNone'
+  if (isRestricted && real.ok && !real.value.startsWith(`${directory}/`)) {
     const { value } = real
     throw new CliFailure(
       `accumulating resources: accumulation err='accumulating resources from '${path}': security; file '${value}' is not in or below '${directory}'': must build at directory: '${value}': file is not directory`,
@@ -163,7 +165,13 @@ function readKustomization({ env: { files } }: Call, directory: string): Kustomi
   const kustomization = parsed.value as Kustomization
   const unknown = Object.keys(kustomization).find((field) => !supportedFields.includes(field))
   if (unknown && unsimulatedFields.includes(unknown)) {
-    throw new CliFailure(`Kubarium doesn't simulate the field ${unknown} of a kustomization`)
+    throw new CliFailure(
+      refusedGap(
+        'field',
+        unknown,
+        `Kubarium doesn't simulate the field ${unknown} of a kustomization`,
+      ),
+    )
   }
   if (unknown) throw new CliFailure(`invalid Kustomization: json: unknown field "${unknown}"`)
   return {

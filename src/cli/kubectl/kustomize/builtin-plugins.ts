@@ -1,5 +1,6 @@
 // Runs the entries of a kustomization's `transformers`. kustomize's `builtins` package.
 import type { KubeObject } from '../../../api/object'
+import { refusedGap } from '../../../std/gap'
 import { CliFailure } from '../../cobra/failure'
 import type { Call } from '../call'
 import { idText } from './field-specs'
@@ -57,7 +58,9 @@ export function applyPlugin(
       return applyReplacements(call, directory, config.replacements, all)
     case 'HashTransformer':
     case 'ValueAddTransformer':
-      throw new CliFailure(`Kubarium doesn't simulate kustomize's ${kind}`)
+      throw new CliFailure(
+        refusedGap('field', kind, `Kubarium doesn't simulate kustomize's ${kind}`),
+      )
     default:
       throw new CliFailure(`unable to load builtin ${kind}.builtin.[noGrp]`)
   }

@@ -2,7 +2,7 @@ import { type KubeObject, type ResourceRef, resourcePath } from '../../../api/ob
 import type { ApiRequest } from '../../../client/request'
 import type { Task } from '../../../sim/task'
 import { goQuote } from '../../../std/go-text'
-import { CliFailure } from '../../cobra/failure'
+import { CliFailure, reword } from '../../cobra/failure'
 import type { Call } from '../call'
 import { type ObjectLocation, requireName } from '../client'
 import { ServerFailure } from '../failure'
@@ -146,7 +146,8 @@ export function* withSourceInErrors<T>(
   } catch (error) {
     if (!source || !(error instanceof CliFailure)) throw error
     const prefix = `error when ${verb} ${goQuote(source)}: `
-    if (!(error instanceof ServerFailure)) throw new CliFailure(prefix + error.message, error.code)
+    if (!(error instanceof ServerFailure))
+      throw new CliFailure(reword([error], prefix + error.message), error.code)
     const { status } = error
     if (status.code === 0) throw error
     throw new ServerFailure(

@@ -7,7 +7,7 @@ import { bytesOf, textOf } from '../../../std/bytes'
 import type { Process } from '../../../userland/shell/process'
 import { readAll } from '../../../userland/shell/streams'
 import { CliFailure, unwrapFile } from '../../cobra/failure'
-import { missingSubcommand } from '../missing-programs'
+import { missingSubcommand } from '../missing-subcommands'
 import { checkReference, type DockerCall, digestIn, printStatus, setTag } from './call'
 import { contextMatcher, readContext } from './context'
 

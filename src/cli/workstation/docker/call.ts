@@ -5,12 +5,13 @@ import type { ImageManifest } from '../../../node/runtime/images/registry'
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
 import type { Flags } from '../../../std/pflag/flags'
-import { reportUnsimulated } from '../../../userland/shell/options'
+import { reportGap } from '../../../userland/shell/options'
 import type { Process } from '../../../userland/shell/process'
 import { type Command, type CommandTable, commandTree } from '../../cobra/command'
-import { type Cli, parseCommandLine } from '../../cobra/dispatch'
+import { type Cli, commandLineGap, parseCommandLine } from '../../cobra/dispatch'
 import { CliFailure, exitCodeOf } from '../../cobra/failure'
-import { missingSubcommand } from '../missing-programs'
+import { unknownFlagGap } from '../../cobra/flag-gaps'
+import { refuseSubcommand } from '../missing-subcommands'
 import type { DockerHost } from './host'
 
 export interface DockerCall {
@@ -22,10 +23,6 @@ export interface DockerCall {
 interface ImageTool {
   readonly usage: string
   readonly commands: CommandTable<DockerCall>
-  /** The flags that are accepted with a notice, separated by spaces. */
-  readonly unsimulatedFlags?: string
-  /** Returns what to use instead of another subcommand. Undefined refers to the help. */
-  adviceFor?(word: string): string | undefined
 }
 
 /** Creates a program whose `args` are the words after `name`. */
@@ -33,27 +30,22 @@ export function imageTool(name: string, tool: ImageTool) {
   const cli: Cli<Command<DockerCall>> = {
     root: commandTree(name, tool.commands),
     globalFlags: [],
-    describeUnknownCommand(word, { path }) {
-      const advice = tool.adviceFor?.(word) ?? `Run "${name} --help" for the commands that work.`
-      throw missingSubcommand(`${path} ${word}`, advice)
-    },
-    describeFlagError: ({ message, unknownFlag }) =>
-      unknownFlag ? `unknown flag, or Kubarium doesn't simulate it: ${unknownFlag}` : message,
+    describeUnknownCommand: refuseSubcommand,
+    describeFlagError: unknownFlagGap,
   }
   function* run(host: DockerHost, process: Process, args: readonly string[]): Task<unknown> {
-    const { command, flags } = yield* parseCommandLine(cli, args, process.errors)
+    const { command, flags, gap } = yield* parseCommandLine(cli, args, process.errors)
     if (flags.is('help') || !command.run) return yield* process.print(tool.usage)
-    const ignored = tool.unsimulatedFlags?.split(' ').filter((flag) => flags.has(flag)) ?? []
-    yield* reportUnsimulated(
-      process,
-      ignored.map((flag) => `--${flag}`),
-    )
+    if (gap) yield* reportGap(process, gap)
     return yield* command.run({ host, process, flags })
   }
-  return (host: DockerHost, process: Process, args: readonly string[]): Task<number> =>
-    exitCodeOf(process.computer, run(host, process, args), ({ message }) =>
-      printStatus(process, message),
-    )
+  return {
+    run: (host: DockerHost, process: Process, args: readonly string[]): Task<number> =>
+      exitCodeOf(process.computer, run(host, process, args), ({ message }) =>
+        printStatus(process, message),
+      ),
+    foreseeGap: (args: readonly string[]) => commandLineGap(cli, args),
+  }
 }
 
 export const printStatus = (process: Process, line: string): Task<unknown> =>

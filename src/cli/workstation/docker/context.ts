@@ -1,5 +1,6 @@
 // Reads a build's context, without what `.dockerignore` excludes: moby/patternmatcher.
 import type { ContextFile } from '../../../lab/commands/docker'
+import { refusedGap } from '../../../std/gap'
 import { joinPath } from '../../../std/go-path'
 import { globMatcher, type TextTest } from '../../../std/regex/glob'
 import type { UserFiles } from '../../../userland/files/file-system'
@@ -53,7 +54,11 @@ export function readContext(files: UserFiles, root: string, ignoreText: string):
       }
       if (context.length <= filesMax && bytes <= mebibytesMax * 2 ** 20) continue
       throw new CliFailure(
-        `Kubarium builds from at most ${filesMax} files and ${mebibytesMax} MiB. List the others in .dockerignore.`,
+        refusedGap(
+          'operand',
+          root,
+          `Kubarium builds from at most ${filesMax} files and ${mebibytesMax} MiB. List the others in .dockerignore.`,
+        ),
       )
     }
   }

@@ -1,17 +1,17 @@
-// A stand-in for Docker's commands that build and publish images. It runs no containers.
+// Docker's commands that build and publish images. It runs no containers.
 
 import type { Task } from '../../../sim/task'
 import { defineFlags } from '../../../std/pflag/flags'
-import { adviceForSubcommand } from '../missing-subcommands'
+import { ignoredFlags, withHandling } from '../../cobra/flag-gaps'
 import { build } from './build'
 import { type DockerCall, daemonOf, imageTool, operandsOf, printStatus } from './call'
 import { list, pull, push, remove, tag } from './images'
 
-const usage = `This is Kubarium's stand-in for Docker. It builds images, and runs no containers.
+const usage = `This is Kubarium's simulation of Docker. It builds images, and runs no containers.
 
   docker build -t NAME DIRECTORY   Build an image, also with -f, --build-arg and --target
   docker tag IMAGE NAME            Give an image another name
-  docker push USER/NAME            Publish an image in the simulated registry, for the nodes
+  docker push USER/NAME            Publish an image in Kubarium's own registry, for the nodes
   docker pull NAME                 Get an image from its registry
   docker images                    List the images on this computer
   docker rmi IMAGE                 Remove an image from this computer
@@ -19,16 +19,27 @@ const usage = `This is Kubarium's stand-in for Docker. It builds images, and run
 
 const buildCommand = {
   run: buildAndPush,
-  flags: defineFlags({
-    array: 'build-arg cache-from label t|tag',
-    bool: 'force-rm load no-cache pull push q|quiet rm',
-    string: 'f|file network platform progress provenance target',
-  }),
+  flags: [
+    ...defineFlags({
+      array: 'build-arg t|tag',
+      bool: 'force-rm load no-cache push q|quiet rm',
+      string: 'f|file target',
+    }),
+    ...ignoredFlags({
+      array: 'cache-from label',
+      bool: 'pull',
+      string: 'network platform progress provenance',
+    }),
+  ],
 }
-const transferFlags = defineFlags({ bool: 'q|quiet', string: 'platform' })
+const transferFlags = [...defineFlags({ bool: 'q|quiet' }), ...ignoredFlags({ string: 'platform' })]
 const listCommand = {
   run: list,
-  flags: defineFlags({ bool: 'a|all digests no-trunc q|quiet', string: 'f|filter format' }),
+  flags: [
+    ...defineFlags({ bool: 'a|all q|quiet' }),
+    ...ignoredFlags({ bool: 'digests no-trunc', string: 'format' }),
+    ...withHandling('refused', defineFlags({ string: 'f|filter' })),
+  ],
 }
 const removeCommand = { run: remove, flags: defineFlags({ bool: 'f|force' }) }
 const imageCommands = {
@@ -63,12 +74,11 @@ export const docker = imageTool('docker', {
     },
     logout: { run: ({ process }) => process.print('No credentials are stored here.\n') },
     rmi: removeCommand,
-    version: { run: version, flags: defineFlags({ string: 'f|format' }) },
+    version: { run: version, flags: ignoredFlags({ string: 'f|format' }) },
   },
-  unsimulatedFlags:
-    'cache-from digests filter format label network no-trunc platform progress provenance pull',
-  adviceFor: (word) => adviceForSubcommand('docker', word),
 })
+
+export const { foreseeGap } = docker
 
 function* buildAndPush(call: DockerCall): Task<void> {
   const { flags } = call
@@ -86,11 +96,11 @@ function* buildAndPush(call: DockerCall): Task<void> {
 /** Reads no password, because a run stores everything that is typed. */
 function* login({ process }: DockerCall): Task<void> {
   const warning =
-    "The simulated registries need no password. Don't type a real one, because a shared run includes it."
+    "Kubarium's registries need no password. Don't type a real one, because a shared run includes it."
   yield* printStatus(process, warning)
   yield* process.print('Login Succeeded\n')
 }
 
 function version({ process }: DockerCall): Task<void> {
-  return process.print("Docker version: none, this is Kubarium's stand-in\n")
+  return process.print("Docker version: none, this is Kubarium's simulation\n")
 }

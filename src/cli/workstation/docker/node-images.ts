@@ -2,8 +2,10 @@
 import { dockerPlace } from '../../../lab/commands/docker'
 import { fullNameOf, parseImageName } from '../../../node/runtime/images/image-name'
 import type { Task } from '../../../sim/task'
+import { refusedGap } from '../../../std/gap'
 import { defineFlags } from '../../../std/pflag/flags'
 import { CliFailure } from '../../cobra/failure'
+import { ignoredFlags } from '../../cobra/flag-gaps'
 import { build } from './build'
 import {
   checkReference,
@@ -28,17 +30,26 @@ export const minikubeImage = imageTool('minikube image', {
       run: buildOnNodes,
       flags: defineFlags({ array: 'build-opt t|tag', bool: 'all', string: 'f|file n|node' }),
     },
-    load: { run: load, flags: defineFlags({ bool: 'daemon overwrite=true pull remote' }) },
-    ls: { run: list, aliases: ['list'], flags: defineFlags({ string: 'format' }) },
+    load: {
+      run: load,
+      flags: [
+        ...defineFlags({ bool: 'daemon overwrite=true' }),
+        ...ignoredFlags({ bool: 'pull remote' }),
+      ],
+    },
+    ls: { run: list, aliases: ['list'], flags: ignoredFlags({ string: 'format' }) },
     rm: { run: remove, aliases: ['remove', 'unload'] },
   },
-  unsimulatedFlags: 'format pull remote',
 })
 
 export const minikubeDockerEnv = imageTool('minikube docker-env', {
   usage: 'Run "eval $(minikube docker-env)" to make docker use the node\'s images. -u undoes it.\n',
-  commands: { '': { run: dockerEnv, flags: defineFlags({ bool: 'u|unset', string: 'shell' }) } },
-  unsimulatedFlags: 'shell',
+  commands: {
+    '': {
+      run: dockerEnv,
+      flags: [...defineFlags({ bool: 'u|unset' }), ...ignoredFlags({ string: 'shell=bash' })],
+    },
+  },
 })
 
 export const kindLoad = imageTool('kind load', {
@@ -82,7 +93,7 @@ function* buildOnNodes(call: DockerCall): Task<void> {
   const file = flags.text('file').replace(/^(?=[^/])/, () => `${directory}/`)
   const buildArgs = flags.list('build-opt').map((option) => {
     if (option.startsWith('build-arg=')) return option.slice('build-arg='.length)
-    throw new CliFailure(`Kubarium doesn't simulate --build-opt=${option}.`)
+    throw new CliFailure(refusedGap('option', `--build-opt=${option}`))
   })
   const nodes = runningNodes(call)
   for (const place of flags.is('all') ? nodes : [flags.text('node') || nodes[0]!])

@@ -14,6 +14,7 @@ import { type InstallerName, mastersMax } from '../../../lab/spec/spec'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { formatCommandLine } from '../../../std/command-line'
+import { refusedGap } from '../../../std/gap'
 import { CliFailure } from '../../cobra/failure'
 import { bodyOf } from '../../kubectl/failure'
 import type { InstallerCall, InstallerHost, NodeMachine } from './host'
@@ -76,7 +77,11 @@ export function requireCluster(
   }
   if (masters > mastersMax || masters + workers > installerNodesMax) {
     throw new CliFailure(
-      `Kubarium creates at most ${installerNodesMax} nodes here, and ${mastersMax} of the control plane.`,
+      refusedGap(
+        'operand',
+        `${masters + workers} nodes`,
+        `Kubarium creates at most ${installerNodesMax} nodes here, and ${mastersMax} of the control plane.`,
+      ),
     )
   }
   if (canBecome(host, wanted)) return
@@ -101,9 +106,15 @@ export function requireCluster(
     masters > 1 && `--masters ${masters}`,
     workers > 0 && `--workers ${workers}`,
   ]
-  throw new CliFailure(`This needs a new cluster, and Kubarium runs one at a time.
+  throw new CliFailure(
+    refusedGap(
+      'program',
+      installer === 'kind' ? 'kind create cluster' : 'minikube start',
+      `This needs a new cluster, and Kubarium runs one at a time.
 In the page, choose "Create cluster" below the stage, except in a lesson. Your files are copied.
-Without the page, start Kubarium with ${flags.filter(Boolean).join(' ')}, and repeat the command.`)
+Without the page, start Kubarium with ${flags.filter(Boolean).join(' ')}, and repeat the command.`,
+    ),
+  )
 }
 
 /** Adds the missing workers, sets up kubectl, and waits until every node is on and Ready. */
@@ -134,7 +145,13 @@ export function* addWorkers(call: InstallerCall, count: number): Task<void> {
   const { host } = call
   const known = host.nodes().length
   if (known + count > installerNodesMax)
-    throw new CliFailure(`Kubarium creates at most ${installerNodesMax} nodes here.`)
+    throw new CliFailure(
+      refusedGap(
+        'program',
+        'minikube node add',
+        `Kubarium creates at most ${installerNodesMax} nodes here.`,
+      ),
+    )
   for (let added = 0; added < count; added++) perform(host, { type: 'addWorker' })
   yield* startNodes(call, host.nodes().slice(known))
 }

@@ -1,10 +1,11 @@
 // `kind create cluster`.
 
+import { ignoredOptions } from '../../../api/machinery/not-simulated'
 import type { Task } from '../../../sim/task'
 import { bytesOf, textOf } from '../../../std/bytes'
 import { formatCommandLine } from '../../../std/command-line'
 import type { Fields } from '../../../std/plain-object'
-import { reportUnsimulated } from '../../../userland/shell/options'
+import { reportGap } from '../../../userland/shell/options'
 import { readAll, readPath } from '../../../userland/shell/streams'
 import { unwrapFile } from '../../cobra/failure'
 import type { InstallerCall } from '../installer/host'
@@ -33,7 +34,8 @@ export function* create(call: InstallerCall): Task<void> {
     masters,
     workers: config.nodes.length - masters,
   } as const
-  yield* reportUnsimulated(process, config.ignored)
+  const gap = ignoredOptions(config.ignored, undefined, 'field')
+  if (gap) yield* reportGap(process, gap)
   requireCluster(call, wanted, repeatedCommand(call, name, document))
   yield* log(call, `Creating cluster "${name}" ...`)
   yield* createCluster(call, wanted)

@@ -1,21 +1,23 @@
-// A stand-in for the kind commands that courses use. It acts on the simulated cluster.
+// The kind commands that courses use. They act on the simulated cluster.
 
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
+import type { Gap } from '../../../std/gap'
 import { defineFlags } from '../../../std/pflag/flags'
-import { reportUnsimulated } from '../../../userland/shell/options'
+import { reportGap } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
 import { type Command, commandTree } from '../../cobra/command'
-import { type Cli, parseCommandLine } from '../../cobra/dispatch'
+import { type Cli, commandLineGap, parseCommandLine } from '../../cobra/dispatch'
 import { CliFailure, exitCodeOf } from '../../cobra/failure'
+import { ignoredFlags } from '../../cobra/flag-gaps'
 import { kindLoad } from '../docker/node-images'
 import type { InstallerCall, InstallerHost } from '../installer/host'
 import { updateKubeconfig } from '../installer/kubeconfig'
 import { deleteCluster, existingCluster } from '../installer/lifecycle'
-import { missingSubcommand } from '../missing-programs'
+import { refuseSubcommand } from '../missing-subcommands'
 import { create, log, nameOf } from './create'
 
-const usage = `This is Kubarium's stand-in for kind. It acts on the simulated cluster.
+const usage = `This is Kubarium's simulation of kind. It acts on the running cluster.
 
   kind create cluster [--name NAME] [--config FILE]
   kind get clusters | nodes | kubeconfig
@@ -25,9 +27,7 @@ const usage = `This is Kubarium's stand-in for kind. It acts on the simulated cl
 `
 
 const clusterFlags = defineFlags({ string: 'kubeconfig n|name' })
-const kubeconfigFlags = [...clusterFlags, ...defineFlags({ bool: 'internal' })]
-/** `--wait` needs no notice, because `create cluster` always waits until the nodes are Ready. */
-const unsimulatedFlags = ['image', 'internal', 'retain', 'verbosity']
+const kubeconfigFlags = [...clusterFlags, ...ignoredFlags({ bool: 'internal' })]
 
 const kind: Cli<Command<InstallerCall>> = {
   root: commandTree<InstallerCall>('kind', {
@@ -35,7 +35,9 @@ const kind: Cli<Command<InstallerCall>> = {
       run: create,
       flags: [
         ...clusterFlags,
-        ...defineFlags({ bool: 'retain', duration: 'wait', string: 'config image' }),
+        // `--wait` needs no notice, because the command always waits until the nodes are Ready.
+        ...defineFlags({ duration: 'wait', string: 'config' }),
+        ...ignoredFlags({ bool: 'retain', string: 'image' }),
       ],
     },
     'delete cluster': { run: (call) => remove(call, nameOf(call)), flags: clusterFlags },
@@ -48,18 +50,19 @@ const kind: Cli<Command<InstallerCall>> = {
       flags: defineFlags({ bool: 'A|all-clusters', string: 'n|name' }),
     },
     load: {
-      run: ({ host, process, flags }) => kindLoad(host.docker, process, flags.operands),
+      run: ({ host, process, flags }) => kindLoad.run(host.docker, process, flags.operands),
       flagParsing: 'none',
     },
     version: {
-      run: ({ process }) => process.print("kind version: none, this is Kubarium's stand-in\n"),
+      run: ({ process }) => process.print("kind version: none, this is Kubarium's simulation\n"),
     },
   }),
-  globalFlags: defineFlags({ bool: 'q|quiet', int: 'v|verbosity' }),
-  describeUnknownCommand(word, { path }) {
-    throw missingSubcommand(`${path} ${word}`, 'Run "kind help" for the commands that work.')
-  },
+  globalFlags: [...defineFlags({ bool: 'q|quiet' }), ...ignoredFlags({ int: 'v|verbosity' })],
+  describeUnknownCommand: refuseSubcommand,
 }
+
+export const foreseeGap = (args: readonly string[]): Gap | undefined =>
+  args[0] === 'load' ? kindLoad.foreseeGap(args.slice(1)) : commandLineGap(kind, args)
 
 export function kindProgram(host: InstallerHost): Program {
   return (process) =>
@@ -70,17 +73,13 @@ export function kindProgram(host: InstallerHost): Program {
 
 function* run(host: InstallerHost, process: Process): Task<unknown> {
   const args = process.args[1] === '--version' ? ['version'] : process.args.slice(1)
-  const { command, flags, path } = yield* parseCommandLine(kind, args, process.errors)
+  const { command, flags, path, gap } = yield* parseCommandLine(kind, args, process.errors)
   if (flags.is('help') || !command.run) return yield* process.print(usage)
   const [operand] = flags.operands
   if (operand !== undefined && command.run !== removeAll && !command.flagParsing) {
     throw new CliFailure(`unknown command "${operand}" for "${path}"`)
   }
-  const ignored = flags.names.filter((name) => unsimulatedFlags.includes(name))
-  yield* reportUnsimulated(
-    process,
-    ignored.map((name) => `--${name}`),
-  )
+  if (gap) yield* reportGap(process, gap)
   return yield* command.run({ host, process, flags })
 }
 

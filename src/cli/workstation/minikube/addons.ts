@@ -5,6 +5,7 @@ import { type KubeObject, resourcePath } from '../../../api/object'
 import { DAEMONSETS, DEPLOYMENTS, NAMESPACES, PODS } from '../../../api/resources'
 import type { ApiResponse } from '../../../client/request'
 import { type Task, wait } from '../../../sim/task'
+import { refusedGap } from '../../../std/gap'
 import type { Process } from '../../../userland/shell/process'
 import { CliFailure } from '../../cobra/failure'
 import { bodyOf, statusOf } from '../../kubectl/failure'
@@ -46,10 +47,18 @@ export function* setAddOn(
   const all = host.addOns(primaryNode(host)?.ip)
   if (!Object.hasOwn(all, name)) {
     const names = Object.keys(all).join(', ')
-    throw new CliFailure(`Kubarium doesn't simulate the addon ${name}. It has ${names}.`)
+    const gap = refusedGap(
+      'operand',
+      name,
+      `Kubarium doesn't simulate the addon ${name}. It has ${names}.`,
+    )
+    throw new CliFailure({
+      ...gap,
+      isDisplayOnly: ['dashboard', 'headlamp', 'yakd'].includes(name),
+    })
   }
   const addOn = all[name] as AddOn | string
-  if (typeof addOn === 'string') throw new CliFailure(addOn)
+  if (typeof addOn === 'string') throw new CliFailure(refusedGap('operand', name, addOn))
   yield* verb === 'enable' ? enable(host, process, addOn) : disable(host, process, addOn)
   yield* process.print(`The '${name}' addon is ${verb}d\n`)
   if (verb === 'enable' && addOn.note) yield* process.print(`${addOn.note}\n`)

@@ -1,21 +1,31 @@
-// A stand-in for the minikube commands that tutorials use. It acts on the simulated cluster.
+// The minikube commands that tutorials use. They act on the simulated cluster.
 
+import { ignoredOptions } from '../../../api/machinery/not-simulated'
+import type { ClusterSpec } from '../../../lab/spec/spec'
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { type Gap, ignoredGap } from '../../../std/gap'
 import { defineFlags } from '../../../std/pflag/flags'
-import { reportUnsimulated } from '../../../userland/shell/options'
+import { reportGap, reportUnsimulated } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
 import { type Command, type CommandTable, commandTree } from '../../cobra/command'
-import { type Cli, parseCommandLine } from '../../cobra/dispatch'
+import {
+  type Cli,
+  commandLineGap,
+  parseCommandLine,
+  unknownCommandMessage,
+} from '../../cobra/dispatch'
 import { exitCodeOf } from '../../cobra/failure'
+import { ignoredFlags, unknownFlagGap } from '../../cobra/flag-gaps'
 import { minikubeDockerEnv, minikubeImage } from '../docker/node-images'
 import { existingCluster } from '../installer/lifecycle'
 import { kubectlAlias } from '../kubectl-alias'
-import { adviceForSubcommand } from '../missing-subcommands'
+import { subcommandGap } from '../missing-subcommands'
 import { addons } from './addons'
 import { isMinikube, type MinikubeCall, type MinikubeHost } from './host'
 import { ip, node, ssh, status } from './nodes'
 import {
+  ignoredStartFlags,
   remove,
   requireProfile,
   requireRunning,
@@ -33,7 +43,7 @@ import { tunnel } from './tunnel'
  */
 const startupTime = seconds(1)
 
-const usage = `This is Kubarium's stand-in for minikube. It acts on the simulated cluster.
+const usage = `This is Kubarium's simulation of minikube. It acts on the running cluster.
 
   minikube ip                      Print the address of a node
   minikube service NAME [--url]    Open a Service in the browser, or print its URLs
@@ -55,7 +65,7 @@ With the preset "minikube":
 const nodeFlag = defineFlags({ string: 'n|node' })
 
 const imageCommand = (program: typeof minikubeImage): CommandTable<MinikubeCall>[string] => ({
-  run: ({ host, process, flags }) => program(host.docker, process, flags.operands),
+  run: ({ host, process, flags }) => program.run(host.docker, process, flags.operands),
   flagParsing: 'none',
 })
 
@@ -68,18 +78,27 @@ const commands: CommandTable<MinikubeCall> = {
   node: { run: node, flags: defineFlags({ bool: 'control-plane worker' }) },
   service: {
     run: service,
-    flags: defineFlags({ bool: 'all https url', string: 'format interval n|namespace wait' }),
+    flags: [
+      ...defineFlags({ bool: 'all https url', string: 'n|namespace' }),
+      ...ignoredFlags({ string: 'format interval wait' }),
+    ],
   },
   ssh: { run: ssh, flags: nodeFlag, flagParsing: 'leading' },
   start: { run: start, flagParsing: 'none' },
-  status: { run: status, flags: defineFlags({ string: 'f|format n|node o|output' }) },
-  tunnel: { run: tunnel, flags: defineFlags({ bool: 'c|cleanup', string: 'bind-address' }) },
+  status: {
+    run: status,
+    flags: [...nodeFlag, ...ignoredFlags({ string: 'f|format o|output=text' })],
+  },
+  tunnel: { run: tunnel, flags: ignoredFlags({ bool: 'c|cleanup', string: 'bind-address' }) },
   version: { run: version, flagParsing: 'none' },
 }
 
 /** The commands that Kubarium's own clusters don't have. */
 const profileCommands: CommandTable<MinikubeCall> = {
-  delete: { run: remove, flags: defineFlags({ bool: 'all purge' }) },
+  delete: {
+    run: remove,
+    flags: [...defineFlags({ bool: 'all' }), ...ignoredFlags({ bool: 'purge' })],
+  },
   profile: { run: showProfile },
   stop: { run: stop, flags: defineFlags({ bool: 'all keep-context-active' }) },
   'update-context': { run: updateContext },
@@ -88,32 +107,30 @@ const profileCommands: CommandTable<MinikubeCall> = {
 const needRunningCluster = ['addons', 'docker-env', 'image', 'ip', 'service', 'ssh', 'tunnel']
 const needProfile = [...needRunningCluster, 'node', 'status', 'stop', 'update-context']
 
-const unsimulatedFlags = [
-  'alsologtostderr',
-  'bind-address',
-  'cleanup',
-  'format',
-  'interval',
-  'output',
-  'purge',
-  'wait',
-]
-
 const minikube: Cli<Command<MinikubeCall>> = {
   root: commandTree('minikube', commands),
-  globalFlags: defineFlags({ bool: 'alsologtostderr' }),
-  describeUnknownCommand(word) {
-    const sentence =
-      adviceForSubcommand('minikube', word) ?? 'Run "minikube help" for the commands that work.'
-    return `Kubarium doesn't simulate "minikube ${word}". ${sentence}`
+  globalFlags: ignoredFlags({ bool: 'alsologtostderr' }),
+  describeUnknownCommand: (word, { path, command }) =>
+    subcommandGap(path, word) ?? unknownCommandMessage(command, word),
+  describeFlagError: unknownFlagGap,
+  gapOf({ path, command }, flags) {
+    if (command.run === addons) return subcommandGap(path, flags.operands[0] ?? '')
+    const isMasterOnly = flags.has('worker') && !flags.is('worker')
+    return isMasterOnly ? ignoredGap('option', '--worker=false') : undefined
   },
-  describeFlagError: ({ message, unknownFlag }) =>
-    unknownFlag ? `unknown flag, or Kubarium doesn't simulate it: ${unknownFlag}` : message,
 }
 
 const withProfiles = {
   ...minikube,
   root: commandTree('minikube', { ...commands, ...profileCommands }),
+}
+
+export function foreseeGap(words: readonly string[], { installer }: ClusterSpec): Gap | undefined {
+  const { args } = withoutProfile(words)
+  const [word, ...rest] = args
+  if (word === 'image') return minikubeImage.foreseeGap(rest)
+  if (word === 'start') return ignoredOptions(ignoredStartFlags(rest))
+  return commandLineGap(installer ? withProfiles : minikube, args)
 }
 
 export function minikubeProgram(host: MinikubeHost): Program {
@@ -127,7 +144,7 @@ function* run(host: MinikubeHost, process: Process): Task<unknown> {
   const { installer } = host.spec
   if (!installer && profile !== active) yield* reportUnsimulated(process, ['--profile'])
   if (args[0] === 'help') return yield* process.print(usage)
-  const { command, flags } = yield* parseCommandLine(
+  const { command, flags, gap } = yield* parseCommandLine(
     installer ? withProfiles : minikube,
     args,
     process.errors,
@@ -139,12 +156,7 @@ function* run(host: MinikubeHost, process: Process): Task<unknown> {
   if (isMinikube(host) && needRunningCluster.includes(command.name)) requireRunning(call)
   if (command.run === ip || command.run === service)
     yield* wait(process.computer.sleep(startupTime))
-  const ignored = flags.names.filter((name) => unsimulatedFlags.includes(name))
-  if (flags.has('worker') && !flags.is('worker')) ignored.push('worker=false')
-  yield* reportUnsimulated(
-    process,
-    ignored.map((name) => `--${name}`),
-  )
+  if (gap) yield* reportGap(process, gap)
   return yield* command.run(call)
 }
 
@@ -168,5 +180,5 @@ function kubectl({ process, flags: { operands: args } }: MinikubeCall): Task<num
 }
 
 function* version({ process }: MinikubeCall): Task<void> {
-  yield* process.print("minikube version: none, this is Kubarium's stand-in\n")
+  yield* process.print("minikube version: none, this is Kubarium's simulation\n")
 }

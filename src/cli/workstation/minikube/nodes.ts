@@ -5,6 +5,7 @@ import { resourcePath } from '../../../api/object'
 import { NODES } from '../../../api/resources'
 import { clusterNameOf } from '../../../lab/spec/installers'
 import { type Task, wait } from '../../../sim/task'
+import { refusedGap } from '../../../std/gap'
 import { execProgram } from '../../../userland/shell/child'
 import { CliFailure } from '../../cobra/failure'
 import { bodyOf } from '../../kubectl/failure'
@@ -81,7 +82,13 @@ export function* node(call: MinikubeCall): Task<void> {
   if (verb === 'list') {
     for (const { name, ip } of host.nodes()) yield* process.print(`${name}\t${ip}\n`)
   } else if (!isMinikube(host)) {
-    throw new CliFailure('Add, remove, start and stop machines on the stage, or with "lab".')
+    throw new CliFailure(
+      refusedGap(
+        'program',
+        `minikube node ${verb}`,
+        'Add, remove, start and stop machines on the stage, or with "lab".',
+      ),
+    )
   } else if (verb === 'add') yield* addNode(call)
   else if (verb === 'delete' && name) yield* deleteNode(call, selectNode(host, name))
   else if (verb === 'start' && name) {
@@ -99,7 +106,8 @@ const onlyWorkers =
 
 function* addNode(call: MinikubeCall): Task<void> {
   const { host, process, flags, profile } = call
-  if (flags.is('control-plane')) throw new CliFailure(onlyWorkers)
+  if (flags.is('control-plane'))
+    throw new CliFailure(refusedGap('option', '--control-plane', onlyWorkers))
   requireRunning(call)
   yield* addWorkers(call, 1)
   yield* labelWorkers(host)
@@ -112,7 +120,7 @@ function* addNode(call: MinikubeCall): Task<void> {
 
 function* deleteNode(call: MinikubeCall, { name, isMaster }: NodeMachine): Task<void> {
   const { host, process } = call
-  if (isMaster) throw new CliFailure(onlyWorkers)
+  if (isMaster) throw new CliFailure(refusedGap('operand', name, onlyWorkers))
   requireRunning(call)
   perform(host, { type: 'removeWorker', machine: name })
   const deleted = yield* wait(

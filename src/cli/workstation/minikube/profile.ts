@@ -1,12 +1,12 @@
 // The commands that start, stop and delete minikube's own cluster.
 
-import { notSimulatedNotice } from '../../../api/machinery/not-simulated'
+import { ignoredOptions } from '../../../api/machinery/not-simulated'
 import { clusterNameOf, minikubeLabels } from '../../../lab/spec/installers'
 import type { Task } from '../../../sim/task'
 import { formatCommandLine } from '../../../std/command-line'
 import { defineFlags, type Flags } from '../../../std/pflag/flags'
 import { parseFlagSet } from '../../../std/pflag/parse'
-import { reportUnsimulated } from '../../../userland/shell/options'
+import { reportGap, reportUnsimulated } from '../../../userland/shell/options'
 import { isSpellingOf } from '../../cobra/dispatch'
 import { CliFailure } from '../../cobra/failure'
 import { updateKubeconfig } from '../installer/kubeconfig'
@@ -44,22 +44,31 @@ export function requireRunning({ host, profile }: MinikubeCall): void {
   throw new CliFailure(`${problem}\n${startAdvice}`, exitCodes.notRunning)
 }
 
+const flagNamesIn = (args: readonly string[]) =>
+  args.filter((arg) => arg.startsWith('-')).map((arg) => arg.replace(/=.*|(?<=^-n)\d+/s, ''))
+
+const isUnknown = (name: string) => !startFlags.some((flag) => isSpellingOf(flag, name))
+
+/** The preset has Docker as its driver and its runtime, so the flags that ask for it get no notice. */
+export function ignoredStartFlags(args: readonly string[]): readonly string[] {
+  const asksForDocker = (arg: string, index: number) =>
+    /^(-d|--(vm-)?driver|--container-runtime)=docker(=|$)/.test(`${arg}=${args[index + 1]}`)
+  return flagNamesIn(args.filter((arg, index) => !asksForDocker(arg, index))).filter(isUnknown)
+}
+
 export function* start(call: MinikubeCall): Task<void> {
   const { host, process, profile } = call
   const args = call.flags.operands
-  const given = args
-    .filter((arg) => arg.startsWith('-'))
-    .map((arg) => arg.replace(/=.*|(?<=^-n)\d+/s, ''))
-  if (!host.spec.installer) return yield* reportRunning(call, given)
-  const ignored = given.filter((arg) => !startFlags.some((flag) => isSpellingOf(flag, arg)))
+  if (!host.spec.installer) return yield* reportRunning(call, flagNamesIn(args))
+  const unknown = flagNamesIn(args).filter(isUnknown)
   const { flags, error } = parseFlagSet(
     startFlags,
-    args.filter((arg) => !ignored.includes(arg.replace(/=.*/s, ''))),
+    args.filter((arg) => !unknown.includes(arg.replace(/=.*/s, ''))),
   )
   if (error) throw new CliFailure(error.message)
   const wanted = wantedCluster(call, flags)
   requireCluster(call, wanted, formatCommandLine(['minikube', ...process.args.slice(1)]))
-  yield* reportUnsimulated(process, ignored)
+  yield* reportUnsimulated(process, ignoredStartFlags(args))
   yield* process.print(
     `* Starting "${profile}" primary control-plane node in "${profile}" cluster\n`,
   )
@@ -85,8 +94,8 @@ function wantedCluster(call: MinikubeCall, flags: Flags): WantedCluster {
 
 /** `minikube start` in one of Kubarium's own clusters. */
 function* reportRunning({ host, process }: MinikubeCall, given: readonly string[]): Task<void> {
-  const notice = notSimulatedNotice(given)
-  if (notice) yield* process.reportError(`${notice} in this cluster.`)
+  const gap = ignoredOptions(given)
+  if (gap) yield* reportGap(process, { ...gap, notice: `${gap.notice} in this cluster.` })
   const nodes = host.nodes()
   const stopped = nodes.find(({ isOn }) => !isOn)
   if (stopped) throw new CliFailure(`${stopped.name} is off. Run "lab powerOn ${stopped.name}".`)

@@ -5,6 +5,7 @@ import type { Service } from '../../../api/generated/core-v1'
 import { type KubeObject, type ResourceRef, resourcePath } from '../../../api/object'
 import { INGRESSES, SERVICES } from '../../../api/resources'
 import { type Task, wait } from '../../../sim/task'
+import { refusedGap } from '../../../std/gap'
 import type { LocalPortTarget } from '../../../userland/net/local-ports'
 import type { Process } from '../../../userland/shell/process'
 import { CliFailure } from '../../cobra/failure'
@@ -25,7 +26,11 @@ export function* tunnel(call: MinikubeCall): Task<void> {
   }
   if (!isMinikube(host)) {
     throw new CliFailure(
-      'Kubarium doesn\'t simulate "minikube tunnel" in this cluster. Run "minikube service NAME --url", or "minikube addons enable metallb".',
+      refusedGap(
+        'program',
+        'minikube tunnel',
+        'Kubarium doesn\'t simulate "minikube tunnel" in this cluster. Run "minikube service NAME --url", or "minikube addons enable metallb".',
+      ),
     )
   }
   if (host.state.hasTunnel) {

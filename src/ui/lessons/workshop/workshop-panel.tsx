@@ -6,7 +6,7 @@ import { OpenError } from '../../../transfer/app/limits'
 import { parsePage } from '../../../workshops/format/parse-page'
 import { readWorkshop } from '../../../workshops/format/read-workshop'
 import { commandsOf, type Workshop } from '../../../workshops/format/workshop'
-import { foreseeGaps } from '../../../workshops/play/foresee'
+import { foreseeRefusals } from '../../../workshops/play/foresee'
 import { Button } from '../../base/controls/button'
 import { UnshowablePage } from '../../base/html/limits'
 import { useInspection } from '../../session/engine/use-inspection'
@@ -126,7 +126,7 @@ function Reader({ run, workshop, page, isHidden }: ReaderProps) {
   useEffect(() => {
     if (isBusy !== false) return
     // The engine's `onFailure` reports why it doesn't respond.
-    foreseeGaps(run.present.engine.lab, commandsOf([...parsed.blocks.values()])).then(
+    foreseeRefusals(run.present.engine.lab, commandsOf([...parsed.blocks.values()])).then(
       (gaps) => readingStore(run).setState({ gaps }),
       () => {},
     )

@@ -5,6 +5,7 @@ import { subjectFor } from '../../../../api/pki/name'
 import { generateKey, type PrivateKey, parsePrivateKey } from '../../../../api/pki/private-key'
 import { type Micros, seconds } from '../../../../sim/time'
 import { decodeBase64, invalidBase64Offset } from '../../../../std/base64'
+import { refusedGap } from '../../../../std/gap'
 import { spend, spendOnCharacters } from '../../../../std/go-template/limits'
 import { type Functions, func } from '../../../../std/go-template/signature'
 import { fail } from '../../../../std/go-template/syntax'
@@ -16,6 +17,7 @@ import {
 } from '../../../../std/go-template/values'
 import { parseIpv4 } from '../../../../std/ipv4'
 import { parseIpv6 } from '../../../../std/ipv6'
+import { failWithGap } from '../host'
 import type { RandomBelow } from './random'
 
 const certificateType = 'sprig.certificate'
@@ -57,7 +59,9 @@ export function certificateFunctions(now: Micros, random: RandomBelow): Function
     genPrivateKey: func('string', (type) => {
       spend(keySteps)
       if (['dsa', 'ecdsa', 'ed25519'].includes(type)) {
-        fail(`Kubarium doesn't simulate ${type} keys; use "rsa"`)
+        failWithGap(
+          refusedGap('operand', type, `Kubarium doesn't simulate ${type} keys; use "rsa"`),
+        )
       }
       return type === 'rsa' || type === '' ? generateKey(random, 4096).pem : `Unknown type ${type}`
     }),
@@ -76,10 +80,13 @@ const certificateObject = (certificate: string, key: string): Dict =>
   withType({ Cert: certificate, Key: key }, { name: certificateType, kind: 'struct' })
 
 function parseKey(pem: string): PrivateKey {
-  const reason = pem.includes('-----BEGIN')
-    ? 'Kubarium simulates only RSA keys'
-    : 'no PEM data in input'
-  return parsePrivateKey(pem) ?? fail(`parsing private key: ${reason}`)
+  if (!pem.includes('-----BEGIN')) fail('parsing private key: no PEM data in input')
+  return (
+    parsePrivateKey(pem) ??
+    failWithGap(
+      refusedGap('operand', 'private key', 'parsing private key: Kubarium simulates only RSA keys'),
+    )
+  )
 }
 
 const parseKeyPair = (object: Dict): KeyPair => ({

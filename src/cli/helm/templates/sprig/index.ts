@@ -1,8 +1,8 @@
 // The functions of Masterminds/sprig 3.3 that Helm offers. Helm removes `env` and `expandenv`.
 
+import { refusedGap } from '../../../../std/gap'
 import { type Functions, func } from '../../../../std/go-template/signature'
-import { fail } from '../../../../std/go-template/syntax'
-import type { TemplateHost } from '../host'
+import { failWithGap, type TemplateHost } from '../host'
 import { certificateFunctions } from './certificates'
 import { dateFunctions } from './dates'
 import { dictFunctions } from './dicts'
@@ -17,7 +17,10 @@ import { stringFunctions } from './strings'
 import { versionFunctions } from './versions'
 import { wordFunctions } from './words'
 
-const unsimulated = func('...any', () => fail("Kubarium doesn't simulate this function"))
+const unsimulated = (name: string) =>
+  func('...any', () =>
+    failWithGap(refusedGap('program', name, "Kubarium doesn't simulate this function")),
+  )
 
 export const sprigFunctions = ({ now, random }: TemplateHost): Functions => ({
   ...stringFunctions,
@@ -33,7 +36,7 @@ export const sprigFunctions = ({ now, random }: TemplateHost): Functions => ({
   ...dateFunctions(now * 1000),
   ...randomFunctions((bound) => Math.floor(random() * bound)),
   ...certificateFunctions(now * 1000, (bound) => Math.floor(random() * bound)),
-  derivePassword: unsimulated,
-  encryptAES: unsimulated,
-  decryptAES: unsimulated,
+  derivePassword: unsimulated('derivePassword'),
+  encryptAES: unsimulated('encryptAES'),
+  decryptAES: unsimulated('decryptAES'),
 })

@@ -18,6 +18,7 @@ function resolveName(shell: Shell, name: string) {
   if (shell.functions.has(name)) return { kind: 'function', text: name } as const
   if (shell.hasBuiltin(name)) return { kind: 'builtin', text: name } as const
   const path = findCommandPath(shell, name)
+  if (path === undefined) shell.process.computer.noteFailedLookup?.(name)
   return path === undefined ? undefined : ({ kind: 'file', text: path } as const)
 }
 
@@ -97,6 +98,7 @@ export const names: { readonly [name: string]: Builtin } = {
     }
     for (const name of operands) {
       if (findCommandPath(shell, name) !== undefined || shell.hasBuiltin(name)) continue
+      shell.process.computer.noteFailedLookup?.(name)
       yield* shell.reportError(`${name}: not found`, 'hash')
       code = 1
     }

@@ -23,7 +23,10 @@ export function* which(process: Process): Task<number> {
       const candidate = files.stat(path)
       return candidate.ok && candidate.value.type === 'file' && files.canAccess(path, executeAccess)
     })
-    if (found.length === 0) code = 1
+    if (found.length === 0) {
+      code = 1
+      process.computer.noteFailedLookup?.(name)
+    }
     const printed = options.has('a') ? found : found.slice(0, 1)
     if (options.has('s')) continue
     yield* process.print(printed.map((path) => `${path}\n`).join(''))
