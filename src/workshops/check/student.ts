@@ -9,6 +9,7 @@ import { clusterTools } from '../format/first-words'
 import { callsIn, keepsRunning, opensShell } from '../format/needs'
 import type { Command } from '../format/workshop'
 import { carryOver } from '../play/carry-over'
+import { foreseeGaps } from '../play/foresee'
 import { readGaps } from '../play/lines'
 import { type Finding, isObstacle, judge } from './judge'
 import { type CheckedCluster, Terminal, type TypedOutcome } from './terminal'
@@ -152,7 +153,8 @@ export class Student {
 
   /** Judges a command that the student must complete, by what the programs' tables say about it. */
   async #skip(command: Command, detail: string): Promise<Finding> {
-    const gaps = this.#terminal?.isRemote ? [] : await this.#foresee(command)
+    const foreseen = this.#terminal?.isRemote ? undefined : await foreseeGaps(this.lab, [command])
+    const gaps = foreseen?.get(command) ?? []
     const obstacle = gaps.find(isObstacle)
     if (obstacle)
       return {
@@ -163,10 +165,6 @@ export class Student {
       }
     const conclusion = gaps.length > 0 ? 'works-with-differences' : 'works'
     return { verdict: 'needs-input', detail, gaps, conclusion }
-  }
-
-  async #foresee(_command: Command): Promise<readonly GapEntry[]> {
-    return []
   }
 
   /** Types a line. If it keeps running, it keeps a terminal until `stopCommands`. */

@@ -2,6 +2,7 @@
 
 import { Check, Copy, Hourglass, TriangleAlert, X } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
+import type { LineOutcome } from '../../../lab/inspections/lines'
 import { type Block, type Command, commandsOf } from '../../../workshops/format/workshop'
 import { Button } from '../../base/controls/button'
 import { IconButton } from '../../base/controls/icon-button'
@@ -16,6 +17,9 @@ import { presentOf, readingStore, useReading } from './reading'
 import { SaveAs } from './save-as'
 import { standInsOf } from './stand-ins'
 import { commandKey, isEditedAtPrompt, runCommand, typingStore } from './typing'
+
+/** `lab gaps` lists the others. */
+const shownGapsMax = 3
 
 /** A block with Run for each command, or with Save as if it is a file. */
 export function CodeBlock({ block }: { readonly block: Block }) {
@@ -121,6 +125,18 @@ export function InlineCommand({ block }: { readonly block: Block }) {
   )
 }
 
+const firstLine = (text: string): string => text.split(/[\n\t]/)[0]!
+
+/** Returns how the command's latest run ended. Undefined if it hasn't been run. */
+function useOutcome(command: Command, start: string): LineOutcome | undefined {
+  const after = workshopStore.use(
+    ({ progress }) => progress?.typedAfter?.[commandKey(progress.page, command)],
+  )
+  return readingStore.use(({ lines }) =>
+    lines.find(({ id, line }) => after !== undefined && id > after && line.startsWith(start)),
+  )
+}
+
 function RunButton({
   command,
   edited,
@@ -130,13 +146,8 @@ function RunButton({
 }) {
   const { run } = useReading()
   const isQueued = typingStore.use(({ queued }) => queued.includes(command))
-  const after = workshopStore.use(
-    ({ progress }) => progress?.typedAfter?.[commandKey(progress.page, command)],
-  )
-  const start = (edited ?? command.text).split(/[\n\t]/)[0]!
-  const outcome = readingStore.use(({ lines }) =>
-    lines.find(({ id, line }) => after !== undefined && id > after && line.startsWith(start)),
-  )
+  const start = firstLine(edited ?? command.text)
+  const outcome = useOutcome(command, start)
   const code = outcome?.code
   const label = edited === undefined && command.placeholders.length > 0 ? 'Edit and run' : 'Run'
   const [Icon, state, tone] =
@@ -166,9 +177,13 @@ function RunButton({
   )
 }
 
-/** Why the command won't work, the names that fit, and the choice while it waits for a busy terminal. */
+/** What the command needs or has reached that isn't simulated, the names that fit, and the choice while it waits for a busy terminal. */
 function CommandNotes({ command }: { readonly command: Command }) {
-  const gap = readingStore.use(({ gaps }) => gaps.get(command))
+  const foreseen = readingStore.use(({ gaps }) => gaps.get(command))
+  const reached = useOutcome(command, firstLine(command.text))?.gaps ?? []
+  // A stand-in has its own warning.
+  const notices = reached.filter(({ kind }) => kind !== 'image').map(({ notice }) => notice)
+  const gap = foreseen ?? [...new Set(notices)].slice(0, shownGapsMax).join('\n')
   const choose = typingStore.use((state) =>
     state.queued[0] === command ? state.choose : undefined,
   )
