@@ -151,12 +151,52 @@ describe('a Dockerfile', () => {
     ['FROM alpine\nUSER tim\nRUN ls', 3, /unable to find user tim/],
     ['FROM alpine\nRUN sleep 3600', 2, /didn't end within 10 minutes. Start servers with CMD/],
     ['FROM alpine\nRUN wget https://example.com', 2, /A build has no network here/],
+    ['FROM alpine\nCOPY --form=a b c', 2, /unknown flag: --form/],
     ['FROM alpine\nEXPOSE web', 2, /EXPOSE needs port numbers/],
     ['FROM alpine\nRUN <<EOF\nls', 2, /has no end. Add a line with EOF/],
   ])('%j is rejected with the line number and a hint', (dockerfile, line, text) => {
     expect(build(c, 'my-app', dockerfile)).toEqual({
       fault: { line, text: expect.stringMatching(text) },
     })
+  })
+
+  it.each([
+    'ARG A=1 B=2\nFROM alpine\nARG A B\nRUN test $A$B = 12',
+    'FROM alpine AS a\nARG A=1\nFROM a\nRUN test $A = 1',
+    'FROM --platform=$BUILDPLATFORM alpine\nARG TARGETARCH\nRUN test $TARGETARCH = amd64',
+    'FROM alpine AS a\nFROM alpine\nRUN false\nFROM alpine\nCOPY --from=a --link /etc/passwd /',
+    'FROM alpine\nARG M=+x\nCOPY --chmod=$M note /\nRUN test $(stat -c %a /note) = 755',
+    'FROM alpine\nARG U=7\nCOPY --chown=$U . /a\nRUN test $(stat -c %u%g /a) = 77',
+    'FROM alpine\nRUN --mount=type=cache,target=/c true\nEXPOSE 80-81',
+  ])('%j builds', (dockerfile) => {
+    expect(build(c, 'my-app', dockerfile, { note: '' })).toEqual({ notes: [] })
+  })
+
+  it.each([
+    ['ADD https://example.com/a /', 'refused download https://example.com/a'],
+    ['RUN wget example.com', 'refused download example.com'],
+    ['RUN --mount=type=secret,id=a cat /run/secrets/a', 'refused option RUN --mount'],
+    ['COPY --parents note /', 'ignored option COPY --parents'],
+    ['ONBUILD RUN true', 'ignored program ONBUILD'],
+    [`ENV A=\${PATH%:*}`, `refused operand \${PATH%:*}`],
+  ])('records %j as a gap', (line, expected) => {
+    build(c, 'my-app', `FROM alpine\n${line}`, { note: '' })
+    const gaps = c.sim.causes.gaps.since().map((gap) => `${gap.handling} ${gap.kind} ${gap.name}`)
+    expect(gaps).toContain(expected)
+  })
+
+  it.each([
+    ['#!/bin/sh\r\nsleep 9\r\n', '["/open.sh"]', '/open.sh has Windows line ends'],
+    ['#!/bin/bash\nsleep 9\n', '["/open.sh"]', '/open.sh needs /bin/bash'],
+    ['#!/bin/bash\nsleep 9\n', '/open.sh', '/open.sh needs /bin/bash'],
+    ['#!/usr/bin/env sh\r\nsleep 9\r\n', '["/open.sh"]', 'its script has Windows line ends'],
+  ])('with the script %j and CMD %s is diagnosed', (script, command, reason) => {
+    const c = scenario({ seed: 5, masters: 1, workers: 1 })
+    c.boot()
+    build(c, 'my-app:1', `FROM alpine\nCOPY open.sh /\nCMD ${command}`, { 'open.sh': script })
+    c.apply(webDeployment('web', 1, 'my-app:1'))
+    c.advance(minutes(1))
+    expect(JSON.stringify(c.cluster.diagnose())).toContain(reason)
   })
 
   it('gets a note for each instruction that has no effect or is likely a mistake', () => {

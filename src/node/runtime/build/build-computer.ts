@@ -3,7 +3,7 @@ import { recordComponentGap } from '../../../sim/notices'
 import type { ProcessEnv } from '../../../sim/process'
 import { Future, type Task } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
-import type { Gap } from '../../../std/gap'
+import { type Gap, guessedGap, refusedGap } from '../../../std/gap'
 import { FileSystem } from '../../../userland/files/file-system'
 import { makePath } from '../../../userland/files/make-path'
 import { newProgram } from '../../../userland/files/node'
@@ -38,7 +38,13 @@ export const emptyConfig: ContainerConfig = {
  */
 export class BuildComputer implements Computer {
   readonly hostname = 'buildkitsandbox'
-  readonly network: Network = offlineNetwork
+  readonly network: Network = offlineNetwork((host) => {
+    const notice = 'A build has no network here. Open the file in a tab and use COPY.'
+    this.offlineGap = refusedGap('download', host, notice)
+    this.recordGap(this.offlineGap)
+  })
+  /** The gap of the latest attempt to use the network. Undefined if there was none. */
+  offlineGap: Gap | undefined
   readonly files: FileSystem
   readonly processes: ProcessTable
   readonly cgroup: Cgroup
@@ -122,24 +128,29 @@ export class BuildComputer implements Computer {
       files.write(path, newProgram('guess').content)
       files.changeMode(path, 0o755)
     }
-    yield* process.print(`simulated: ${[name, ...args.slice(1)].join(' ')} is taken as done\n`)
+    const line = [name, ...args.slice(1)].join(' ')
+    yield* process.print(
+      this.recordGap(guessedGap('program', name, `simulated: ${line} is taken as done\n`)),
+    )
     return 0
   }
 }
 
-function failOffline<T>(): Future<NetworkResult<T>> {
-  return Future.resolved({ ok: false, fault: 'name' })
-}
-
-const offlineNetwork: Network = {
-  address: '127.0.0.1',
-  resolve: failOffline,
-  connect: failOffline,
-  http: failOffline,
-  sendMessage: failOffline,
-  openConnection: () => new Connection(''),
-  drain: () => Future.resolved(undefined),
-  listen: () => true,
-  close: () => {},
-  sockets: [],
+function offlineNetwork(onAttempt: (host: string) => void): Network {
+  const fail = <T>(host: string): Future<NetworkResult<T>> => {
+    onAttempt(host)
+    return Future.resolved({ ok: false, fault: 'name' })
+  }
+  return {
+    address: '127.0.0.1',
+    resolve: fail,
+    connect: fail,
+    http: fail,
+    sendMessage: fail,
+    openConnection: () => new Connection(''),
+    drain: () => Future.resolved(undefined),
+    listen: () => true,
+    close: () => {},
+    sockets: [],
+  }
 }

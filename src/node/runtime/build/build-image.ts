@@ -4,22 +4,27 @@ import {
   type Instruction,
   parseDockerfile,
 } from '../../../lab/commands/dockerfile'
+import { recordComponentGap } from '../../../sim/notices'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { bytesOf, textOf } from '../../../std/bytes'
+import { type Gap, guessedGap, ignoredGap, refusedGap } from '../../../std/gap'
 import { treeOf } from '../../../userland/files/build'
 import { FileSystem } from '../../../userland/files/file-system'
 import { type Directory, type FileNode, newDirectory, newFile } from '../../../userland/files/node'
 import { FileTree } from '../../../userland/files/tree'
 import { scratch } from '../../../userland/images/bases/base'
-import { type Image, isPartial } from '../../../userland/images/image'
+import { type Image, isPartial, standInGap } from '../../../userland/images/image'
+import { parseMode } from '../../../userland/shell/programs/files/mode'
 import { argvOf } from '../command'
 import type { ImageResolution } from '../images/registry'
 import { resolveCommand } from '../launch'
 import { findProgram } from '../programs'
 import { emptyConfig } from './build-computer'
 import { type CopySource, copyInto } from './copy'
-import { instructions } from './instructions'
+import { instructionGaps } from './flags'
+import { instructions, parseArguments } from './instructions'
+import { findStage, neededStages, planStages, type StagePlan } from './plan'
 import { executeRun } from './run'
 import { type BuildNote, BuildStage } from './stage'
 import { expandVariables, parseExecForm, splitDockerfileWords, splitFlags } from './words'
@@ -57,84 +62,128 @@ const emptyImage: Image = {
 export function* buildImage(env: ProcessEnv, request: BuildRequest): Task<BuildResult> {
   const parsed = parseDockerfile(request.dockerfile)
   if (!parsed.ok) return parsed
-  const build = new Build(env, request)
-  for (const instruction of parsed.instructions) {
-    if (instruction.name === 'FROM' && build.isAtTarget) break
-    let text: string | undefined
-    try {
-      text = yield* build.execute(instruction)
-    } catch (error) {
-      text = env.reportProgramError('the build', error)
+  const globals = globalArguments(parsed.instructions, request)
+  const stages = planStages(parsed.instructions, globals)
+  const lastLine = parsed.instructions.at(-1)?.line ?? 1
+  const name = request.docker?.target
+  const target = name ? findStage(stages, name) : stages.at(-1)
+  if (!target)
+    return {
+      ok: false,
+      fault: { line: lastLine, text: `target stage "${name}" could not be found` },
     }
-    if (text !== undefined) return { ok: false, fault: { line: instruction.line, text } }
+  const build = new Build(env, request, { stages, globals })
+  for (const stage of neededStages(stages, target)) {
+    for (const instruction of stage.instructions) {
+      let text: string | undefined
+      try {
+        text = yield* build.execute(stage, instruction)
+      } catch (error) {
+        text = env.reportProgramError('the build', error)
+      }
+      if (text !== undefined) return { ok: false, fault: { line: instruction.line, text } }
+    }
   }
-  return build.finish(parsed.instructions.at(-1)?.line ?? 1)
+  return build.finish(target, lastLine)
+}
+
+const buildArgsOf = ({ docker }: BuildRequest): ReadonlyMap<string, string> =>
+  new Map(docker?.buildArgs.map((arg) => [arg.name, textOf(arg.value)]))
+
+/** Returns BuildKit's platform arguments, and those of the ARG instructions before the first FROM. */
+function globalArguments(
+  all: readonly Instruction[],
+  request: BuildRequest,
+): ReadonlyMap<string, string> {
+  const platform = Object.entries({ PLATFORM: 'linux/amd64', OS: 'linux', ARCH: 'amd64' })
+  const values = new Map(
+    ['BUILD', 'TARGET'].flatMap((side) => platform.map(([name, value]) => [side + name, value])),
+  )
+  for (const { name, text } of all) {
+    if (name !== 'ARG') break
+    for (const [argument, value] of parseArguments(text, values))
+      values.set(
+        argument,
+        buildArgsOf(request).get(argument) ?? value ?? values.get(argument) ?? '',
+      )
+  }
+  return values
+}
+
+interface BuildPlan {
+  readonly stages: readonly StagePlan[]
+  readonly globals: ReadonlyMap<string, string>
 }
 
 class Build {
   readonly #env: ProcessEnv
   readonly #request: BuildRequest
-  readonly #stages: BuildStage[] = []
+  readonly #plan: BuildPlan
+  readonly #stages = new Map<StagePlan | undefined, BuildStage>()
   readonly #notes: BuildNote[] = []
-  /** The values of the ARG instructions before the first FROM. */
-  readonly #arguments = new Map<string, string>()
-  readonly #buildArgs: ReadonlyMap<string, string>
   readonly #copied: string[] = []
 
-  constructor(env: ProcessEnv, request: BuildRequest) {
+  constructor(env: ProcessEnv, request: BuildRequest, plan: BuildPlan) {
     this.#env = env
     this.#request = request
-    this.#buildArgs = new Map(request.docker?.buildArgs.map((arg) => [arg.name, textOf(arg.value)]))
-  }
-
-  /** Whether the stage that `--target` names has begun. */
-  get isAtTarget(): boolean {
-    const target = this.#request.docker?.target
-    return target !== undefined && this.#stageNamed(target) !== undefined
+    this.#plan = plan
   }
 
   /** Executes one Dockerfile instruction. Returns an error message, or undefined on success. */
-  *execute(instruction: Instruction): Task<string | undefined> {
-    const { name, line, text } = instruction
-    if (name === 'FROM') return this.#from(text)
-    const stage = this.#stages.at(-1)
-    if (!stage) {
-      const [, argument = '', value = ''] = /^([^=\s]+)(?:=(.*))?$/.exec(text) ?? []
-      const defaultValue = splitDockerfileWords(value, this.#arguments).join(' ')
-      this.#arguments.set(argument, this.#buildArgs.get(argument) ?? defaultValue)
-      return undefined
+  *execute(plan: StagePlan, instruction: Instruction): Task<string | undefined> {
+    const gaps = instructionGaps(instruction)
+    if (typeof gaps === 'string') return gaps
+    for (const gap of gaps) {
+      if (gap.handling === 'refused') return recordComponentGap(this.#env, gap)
+      this.#note(instruction, gap)
     }
+    const failure = yield* this.#apply(plan, instruction)
+    // What was ignored, such as a mount, may be what the instruction needed.
+    for (const gap of failure === undefined ? [] : gaps)
+      recordComponentGap(this.#env, { ...gap, handling: 'refused' })
+    return failure === undefined
+      ? undefined
+      : [failure, ...gaps.map(({ notice }) => notice)].join(' ')
+  }
+
+  *#apply(plan: StagePlan, instruction: Instruction): Task<string | undefined> {
+    const { name } = instruction
+    const stage = this.#stages.get(plan)
+    if (!stage) return this.#from(plan)
     if (name === 'COPY' || name === 'ADD') return this.#copy(stage, instruction)
     if (name !== 'RUN') return instructions[name]?.(stage, instruction, this.#notes)
     const failure = yield* executeRun(this.#env, stage, instruction)
     if (failure === undefined || stage.unknownTools.size === 0) return failure
     const tools = [...stage.unknownTools].join(', ')
-    this.#notes.push({
-      line,
-      text: `RUN failed, maybe because ${tools} isn't simulated: ${failure}`,
-    })
+    this.#note(
+      instruction,
+      guessedGap(
+        'program',
+        'RUN',
+        `RUN failed, maybe because ${tools} isn't simulated: ${failure}`,
+      ),
+    )
     return undefined
   }
 
-  #from(text: string): string | undefined {
-    const { rest } = splitFlags(text)
-    const [, reference = '', name] = /^(\S+)(?:\s+as\s+(\S+))?$/i.exec(rest) ?? []
-    const image = expandVariables(reference, this.#arguments)
-    if (image === '') return 'FROM needs one image, like FROM alpine AS build.'
-    const parent = this.#stageNamed(image)
-    const base = parent?.image ?? this.#baseNamed(image)
+  #note({ line }: Instruction, gap: Gap): void {
+    this.#notes.push({ line, text: recordComponentGap(this.#env, gap) })
+  }
+
+  #from(plan: StagePlan): string | undefined {
+    if (plan.base === '') return 'FROM needs one image, like FROM alpine AS build.'
+    const parent = this.#stageNamed(plan.base)
+    const base = parent?.image ?? this.#baseNamed(plan.base)
     if (typeof base === 'string') return base
-    const stage = new BuildStage(name, base, this.#arguments)
-    for (const tool of parent?.unknownTools ?? []) stage.unknownTools.add(tool)
-    stage.buildArgs = this.#buildArgs
-    stage.addedBytes = parent?.addedBytes ?? 0
-    this.#stages.push(stage)
+    if (base.guess && !base.built && !parent) recordComponentGap(this.#env, standInGap(plan.base))
+    const stage = new BuildStage(base, this.#plan.globals, buildArgsOf(this.#request))
+    if (parent) stage.inherit(parent)
+    this.#stages.set(plan, stage)
     return undefined
   }
 
   #stageNamed(name: string): BuildStage | undefined {
-    const named = this.#stages.find((stage) => stage.name?.toLowerCase() === name.toLowerCase())
-    return named ?? (/^\d+$/.test(name) ? this.#stages[Number(name)] : undefined)
+    return this.#stages.get(findStage(this.#plan.stages, name))
   }
 
   #baseNamed(name: string): Image | string {
@@ -147,32 +196,56 @@ class Build {
   #copy(stage: BuildStage, instruction: Instruction): string | undefined {
     const { name, text, documents } = instruction
     const { flags, rest } = splitFlags(text)
-    const words = [...(parseExecForm(rest) ?? splitDockerfileWords(rest, stage.variables))]
+    const expand = (word = '') => expandVariables(word, stage.variables)
+    const words = parseExecForm(rest)?.map(expand) ?? splitDockerfileWords(rest, stage.variables)
     const target = words.pop()
     if (target === undefined || words.length === 0) {
       return `${name} needs a source and a target, like ${name} index.html /app/.`
     }
-    const url = words.find((word) => /^(https?|git|ssh):/.test(word))
-    if (url) return `${name} can't download ${url} here. Open the file in a tab and copy that.`
+    const url = words.find((word) => /^((https?|git|ssh):|git@)/.test(word))
+    if (url && name === 'COPY') return "source can't be a URL for COPY"
+    if (url) {
+      const notice = `ADD can't download ${url} here. Open the file in a tab and copy that.`
+      return recordComponentGap(this.#env, refusedGap('download', url, notice))
+    }
     const from = flags.get('from')
     const source =
       from === undefined ? this.#contextSource(stage, documents) : this.#imageNamed(from)
     if (typeof source === 'string') return source
-    const owner = flags.has('chown') ? stage.user(flags.get('chown')) : undefined
+    const flag = (key: string) =>
+      splitDockerfileWords(flags.get(key) ?? '', stage.variables).join('')
+    // A user ID without a group is also the group ID.
+    const owner = flag('chown') ? stage.user(flag('chown').replace(/^\d+$/, '$&:$&')) : undefined
     if (typeof owner === 'string') return `${name} --chown: ${owner}.`
-    const mode = flags.has('chmod') ? Number.parseInt(flags.get('chmod') ?? '', 8) : undefined
-    if (Number.isNaN(mode)) return `${name} --chmod needs an octal mode, like --chmod=755.`
+    const mode = flag('chmod') ? parseMode(flag('chmod'), 0) : undefined
+    if (flag('chmod') && !mode)
+      return `${name} --chmod needs a mode, like --chmod=755 or --chmod=+x.`
+    const unpacks = name === 'ADD' && flag('unpack') !== 'false'
+    const packed = unpacks && words.find((word) => /\.(tar\.(bz2|xz|zst)|tbz2?|txz)$/.test(word))
+    if (packed)
+      this.#note(
+        instruction,
+        ignoredGap(
+          'operand',
+          packed,
+          `Kubarium doesn't simulate this compression, so ${packed} stays packed.`,
+        ),
+      )
     const { missing, assumed } = copyInto(stage, source, {
       sources: words.map((word) => word.replace(/^<<-?["']?([\w.]+)["']?$/, '$1')),
       target,
       owner: owner?.user,
       mode,
+      unpacks,
       now: this.#env.clock.wall(),
     })
     if (assumed.length > 0 && 'unknownTools' in source) {
       const tools = [...(source.unknownTools ?? [])].join(', ')
-      const note = `${assumed.join(', ')} is only assumed, because ${tools} isn't simulated.`
-      this.#notes.push({ line: instruction.line, text: note })
+      const paths = assumed.join(', ')
+      this.#note(
+        instruction,
+        guessedGap('operand', paths, `${paths} is only assumed, because ${tools} isn't simulated.`),
+      )
     }
     if (from === undefined) this.#copied.push(...words)
     if (missing.length === 0) return undefined
@@ -210,15 +283,12 @@ class Build {
     const stage = this.#stageNamed(name)
     if (stage) return { files: stage.image.files(), unknownTools: stage.unknownTools }
     const image = this.#baseNamed(name)
-    return typeof image === 'string' ? image : { files: image.files() }
+    if (typeof image === 'string') return image
+    return { files: image.files(), ...(isPartial(image) && { unknownTools: new Set([name]) }) }
   }
 
-  finish(line: number): BuildResult {
-    const stage = this.#stages.at(-1)
-    if (!stage) return { ok: false, fault: { line: 1, text: 'A Dockerfile begins with FROM.' } }
-    const target = this.#request.docker?.target
-    if (target && !this.isAtTarget)
-      return { ok: false, fault: { line, text: `target stage "${target}" could not be found` } }
+  finish(target: StagePlan, line: number): BuildResult {
+    const stage = this.#stages.get(target) as BuildStage
     const isGuess = stage.image.guess === true || stage.unknownTools.size > 0
     const image: Image = { ...stage.image, built: true, ...(isGuess ? { guess: true } : {}) }
     const { addedBytes } = stage

@@ -1,5 +1,8 @@
 import type { Micros } from '../../../sim/time'
+import { joinPath } from '../../../std/go-path'
 import { globMatcher, type TextTest } from '../../../std/regex/glob'
+import { parseTarArchive } from '../../../std/tar-format'
+import { treeOf } from '../../../userland/files/build'
 import { FileSystem, type UserFiles } from '../../../userland/files/file-system'
 import { makePath } from '../../../userland/files/make-path'
 import {
@@ -7,11 +10,13 @@ import {
   type FileNode,
   newDirectory,
   newFile,
+  newLink,
   newProgram,
 } from '../../../userland/files/node'
 import { FileTree } from '../../../userland/files/tree'
 import { root, type User } from '../../../userland/files/user'
 import { absolute } from '../../../userland/files/walk'
+import { gunzipBytes, isGzipped } from '../../../userland/shell/gzip'
 import type { BuildStage } from './stage'
 
 /** The files that COPY reads from: the build context, another build stage, or an image. */
@@ -33,7 +38,10 @@ export interface CopyOptions {
   readonly sources: readonly string[]
   readonly target: string
   readonly owner?: User | undefined
-  readonly mode?: number | undefined
+  /** Returns a file's new mode, for `--chmod`. */
+  readonly mode?: ((mode: number, isDirectory: boolean) => number) | undefined
+  /** Whether a tar archive is copied as the directory that it contains, as ADD does. */
+  readonly unpacks?: boolean
   readonly now: Micros
 }
 
@@ -67,20 +75,49 @@ export function copyInto(stage: BuildStage, from: CopySource, options: CopyOptio
   const tree = new FileTree(stage.image.files())
   const system = new FileSystem([{ at: '', tree }], () => now)
   const files = system.for(root, stage.workingDir)
-  const all = found.flat()
+  const all = found
+    .flat()
+    .map(({ name, node }) => ({ name, node: (options.unpacks && unpack(node)) || node }))
   const path = absolute(stage.workingDir, target)
   const stat = files.stat(path)
   const isDirectory =
     /(^|\/)\.?$/.test(target) || all.length > 1 || (stat.ok && stat.value.type === 'folder')
   for (const { name, node } of all) {
-    if (node.type === 'folder') putDirectory(tree, system, makePath(files, path), node, options)
+    if (node.type === 'folder')
+      putDirectory(tree, system, makeOwned(files, path, options), node, options)
     else {
       const [directory, file] = isDirectory ? [path, name] : splitPath(path)
-      putNode(tree, system, makePath(files, directory), [file, node], options)
+      putNode(tree, system, makeOwned(files, directory, options), [file, node], options)
     }
   }
   stage.setFiles(tree.root, tree.written)
   return { missing, assumed }
+}
+
+/** Returns the contents of a plain or gzipped tar archive. Undefined for any other file. */
+function unpack(node: FileNode): Directory | undefined {
+  if (node.type !== 'file') return undefined
+  const { members, error } = parseTarArchive(
+    isGzipped(node.content) ? (gunzipBytes(node.content) ?? '') : node.content,
+  )
+  if (error || members.length === 0) return undefined
+  const nodes = new Map<string, FileNode>()
+  const clean = (path: string) => joinPath('/', path)
+  for (const { path, type, content, target, mode, uid, gid } of members) {
+    const linked = type === 'hard link' ? nodes.get(clean(target)) : undefined
+    if (type === 'folder') nodes.set(clean(path), newDirectory({ mode, uid, gid }))
+    else if (type === 'link') nodes.set(clean(path), newLink(target))
+    else nodes.set(clean(path), linked ?? newFile(content, { mode, uid, gid }))
+  }
+  return treeOf(Object.fromEntries(nodes))
+}
+
+/** Creates a directory with its parents. If it is new, it belongs to the owner of `--chown`. */
+function makeOwned(files: UserFiles, path: string, { owner }: CopyOptions): string {
+  const isNew = !files.exists(path)
+  const made = makePath(files, path)
+  if (isNew && owner) files.changeOwner(made, owner.uid, owner.gid)
+  return made
 }
 
 function splitPath(path: string): readonly [directory: string, file: string] {
@@ -142,7 +179,7 @@ function putDirectory(
 ): void {
   for (const [name, node] of directory.entries) {
     if (node.type === 'folder') {
-      const inner = makePath(system.for(root), `${path}/${name}`)
+      const inner = makeOwned(system.for(root), `${path}/${name}`, options)
       putDirectory(tree, system, inner, node, options)
     } else putNode(tree, system, path, [name, node], options)
   }
@@ -161,7 +198,7 @@ function putNode(
 ): void {
   const found = system.for(root).find(directory || '/')
   if (!found.ok || node.type === 'device') return
-  const { uid = 0, gid = 0 } = owner ?? {}
-  const attributes = { uid, gid, mode: mode ?? node.mode, modified: now }
+  const { uid, gid } = owner ?? node
+  const attributes = { uid, gid, mode: mode?.(node.mode, false) ?? node.mode, modified: now }
   tree.put(found.value.segments, name, { ...node, ...attributes } as FileNode)
 }

@@ -48,6 +48,13 @@ function parseEnvPairs(
   return pairs.every(([name]) => name !== '') ? pairs : undefined
 }
 
+/** Parses the arguments of ARG into names, each with its default. That is undefined if it has none. */
+export const parseArguments = (text: string, variables: ReadonlyMap<string, string>) =>
+  splitDockerfileWords(text, variables).map((word) => {
+    const [name = '', value] = word.split(/=(.*)/s)
+    return [name, value] as const
+  })
+
 const ignoreInstruction =
   (reason: string): InstructionHandler =>
   (_, { line, name }, notes) => {
@@ -55,13 +62,12 @@ const ignoreInstruction =
     return undefined
   }
 
-/** The handlers of all Dockerfile instructions except FROM, RUN, COPY and ADD. */
+/** The handlers of all Dockerfile instructions except FROM, RUN, COPY, ADD and ONBUILD. */
 export const instructions: { readonly [name: string]: InstructionHandler } = {
   ARG(stage, { text }) {
-    for (const word of splitDockerfileWords(text, stage.variables)) {
-      const [, name = '', value] = /^([^=]+)(?:=([\s\S]*))?$/.exec(word) ?? []
-      const given = stage.buildArgs.get(name) ?? value
-      stage.arguments.set(name, given ?? stage.globalArguments.get(name) ?? '')
+    for (const [name, value] of parseArguments(text, stage.variables)) {
+      const given = stage.buildArgs.get(name) ?? value ?? stage.globalArguments.get(name)
+      stage.arguments.set(name, given ?? stage.arguments.get(name) ?? '')
     }
     return undefined
   },
@@ -84,8 +90,12 @@ export const instructions: { readonly [name: string]: InstructionHandler } = {
     return undefined
   },
   EXPOSE(stage, { text }) {
-    const ports = splitDockerfileWords(text, stage.variables).map((word) =>
-      Number(word.replace(/\/(tcp|udp)$/i, '')),
+    // Of a range, only the ends count.
+    const ports = splitDockerfileWords(text, stage.variables).flatMap((word) =>
+      word
+        .replace(/\/(tcp|udp|sctp)$/i, '')
+        .split('-')
+        .map(Number),
     )
     const isValid = ports.every((port) => Number.isInteger(port) && port > 0 && port < 65_536)
     if (!isValid) return 'EXPOSE needs port numbers, like EXPOSE 8080.'
@@ -95,7 +105,6 @@ export const instructions: { readonly [name: string]: InstructionHandler } = {
   HEALTHCHECK: ignoreInstruction('Kubernetes ignores it. Use probes in the pod.'),
   LABEL: ignoreInstruction(''),
   MAINTAINER: ignoreInstruction(''),
-  ONBUILD: ignoreInstruction(''),
   SHELL(stage, { text }) {
     const list = parseExecForm(text)
     if (!list?.length) return 'SHELL needs a JSON list, like SHELL ["/bin/bash", "-c"].'

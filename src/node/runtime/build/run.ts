@@ -3,6 +3,7 @@ import type { ProcessEnv } from '../../../sim/process'
 import { Future, firstOf, type Task, wait } from '../../../sim/task'
 import { type Micros, minutes } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
+import { refusedGap } from '../../../std/gap'
 import type { User } from '../../../userland/files/user'
 import { defaultPath, findExecutable } from '../../../userland/shell/execute'
 import { noInput, outputTo } from '../../../userland/shell/streams'
@@ -36,7 +37,8 @@ export function* executeRun(
   const { code, stderr } = yield* runCommand(env, computer, stage, { args, ...user })
   for (const tool of computer.unknownTools) stage.unknownTools.add(tool)
   if (code === undefined) {
-    return `RUN didn't end within ${runTimeout / minutes(1)} minutes. Start servers with CMD.`
+    const notice = `RUN didn't end within ${runTimeout / minutes(1)} minutes. Start servers with CMD.`
+    return computer.recordGap(refusedGap('program', 'RUN', notice))
   }
   const { tree } = computer
   if (code === 0 || stage.unknownTools.size > 0) {
@@ -44,13 +46,8 @@ export function* executeRun(
     if (code === 0) return undefined
   }
   const [lastLine = ''] = stderr.trimEnd().split('\n').slice(-1)
-  return `RUN ended with exit code ${code}${lastLine === '' ? '' : `: ${lastLine}`}.${hintOf(lastLine)}`
-}
-
-function hintOf(lastLine: string): string {
-  return /resolve host|bad address|name resolution/i.test(lastLine)
-    ? ' A build has no network here. Open the file in a tab and use COPY.'
-    : ''
+  const hint = computer.offlineGap ? ` ${computer.offlineGap.notice}` : ''
+  return `RUN ended with exit code ${code}${lastLine === '' ? '' : `: ${lastLine}`}.${hint}`
 }
 
 /** Returns the arguments of a RUN in exec form or shell form, including its here-documents. */

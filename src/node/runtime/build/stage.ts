@@ -17,8 +17,6 @@ export interface BuildNote {
  * far.
  */
 export class BuildStage {
-  /** The stage's name from `FROM … AS name`. Undefined if it has none. */
-  readonly name: string | undefined
   image: Image
   /** The stage's ARG values, which exist only during the build. */
   readonly arguments = new Map<string, string>()
@@ -27,7 +25,7 @@ export class BuildStage {
    */
   readonly globalArguments: ReadonlyMap<string, string>
   /** The values of `--build-arg`, which replace the defaults of ARG. */
-  buildArgs: ReadonlyMap<string, string> = new Map()
+  readonly buildArgs: ReadonlyMap<string, string>
   shell: readonly string[] = ['/bin/sh', '-c']
   /** The bytes that the build has added to the base image. */
   addedBytes = 0
@@ -38,10 +36,22 @@ export class BuildStage {
   /** Whether this stage has set CMD itself, instead of inheriting it from the base image. */
   hasCommand = false
 
-  constructor(name: string | undefined, base: Image, globalArguments: ReadonlyMap<string, string>) {
-    this.name = name
+  constructor(
+    base: Image,
+    globalArguments: ReadonlyMap<string, string>,
+    buildArgs: ReadonlyMap<string, string>,
+  ) {
+    this.buildArgs = buildArgs
     this.image = { ...base, programs: { ...base.programs, guess, [goServerName]: goServer } }
     this.globalArguments = globalArguments
+  }
+
+  /** Continues the stage that FROM names. */
+  inherit(parent: BuildStage): void {
+    for (const tool of parent.unknownTools) this.unknownTools.add(tool)
+    for (const [name, value] of parent.arguments) this.arguments.set(name, value)
+    this.addedBytes = parent.addedBytes
+    this.shell = parent.shell
   }
 
   update(changes: Partial<Image>): void {

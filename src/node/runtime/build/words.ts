@@ -80,14 +80,16 @@ export function parseExecForm(text: string): readonly string[] | undefined {
  */
 export function splitFlags(text: string): {
   readonly flags: ReadonlyMap<string, string>
+  /** The flags with repeats, which `--mount` may have. */
+  readonly all: readonly (readonly [string, string])[]
   readonly rest: string
 } {
-  const flags = new Map<string, string>()
+  const all: [string, string][] = []
   let rest = text
   for (;;) {
     const found = /^--([a-z][\w-]*)(?:=(\S*))?\s+/.exec(rest)
-    if (!found) return { flags, rest }
-    flags.set(found[1] as string, found[2] ?? 'true')
+    if (!found) return { flags: new Map(all), all, rest }
+    all.push([found[1] as string, found[2] ?? 'true'])
     rest = rest.slice(found[0].length)
   }
 }
