@@ -67,6 +67,15 @@ it("ends postgres's init script at an error only with ON_ERROR_STOP", () => {
   expect([codeWith(''), codeWith('-v ON_ERROR_STOP=1')]).toEqual([undefined, 3])
 })
 
+it("has psql's + forms, and calls only a meta-command that doesn't exist invalid", () => {
+  const { c } = bootWithScripts('postgres:17', { POSTGRES_PASSWORD: 'p' }, {})
+  const psql = (command: string) => c.run(['psql', '-U', 'postgres', '-c', command])
+  expect(psql('\\l+').stdout).toMatch(/Size +\| Tablespace/)
+  expect(psql('\\du+').stdout).toContain('Description')
+  expect(psql('\\dn+').stderr).toContain("doesn't simulate \\dn+")
+  expect(psql('\\nope').stderr).toContain('invalid command')
+})
+
 describe('redis', () => {
   it('runs commands, and keeps its data across a restart', () => {
     const c = newComputer('redis', '7')

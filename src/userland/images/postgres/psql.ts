@@ -2,8 +2,10 @@
 
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
+import { guessedGap, ignoredGap, refusedGap } from '../../../std/gap'
 import { errorText } from '../../files/errno'
 import type { Connection } from '../../net/connection'
+import { reportGap, reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { newLineReader } from '../servers/lines'
 import { promptForPassword } from '../servers/password-prompt'
@@ -15,6 +17,12 @@ import { psqlTable } from '../sql/table-text'
 import type { Result } from '../sql/tables'
 import type { Value } from '../sql/values'
 import { defaultSocketDirectoryOf, socketOf } from './socket'
+
+type Listing = { readonly columns: readonly string[]; readonly rows: readonly (readonly Value[])[] }
+
+/** Matches the real psql's meta-commands, apart from some that are simulated. */
+const otherMetaCommands =
+  /^\\([aCefgHhioprsTtwz?!]|d[A-Za-z]{0,4}|bind|cd|copy|copyright|crosstabview|q?echo|e[fv]|edit|elif|else|encoding|endif|errverbose|g(desc|etenv|exec|set|x)|help|if|include|ir|lo_\w+|out|password|print|prompt|pset|reset|(un)?set|setenv|s[fv]\+?|timing|warn|watch|write)$/
 
 interface PsqlOptions {
   host: string
@@ -63,6 +71,8 @@ function* parseOptions(
     'tuples-only': 't',
     'no-align': 'A',
     quiet: 'q',
+    list: 'l',
+    expanded: 'x',
     set: 'v',
     variable: 'v',
     timeout: 't',
@@ -87,8 +97,15 @@ function* parseOptions(
       positional.push(arg)
       continue
     }
+    if (
+      flags === '' &&
+      /^(csv|html|echo-.*|field-sep.*|output|pset|single-trans.*)$/.test(name ?? '')
+    )
+      yield* reportUnsimulated(process, [`--${name}`])
     for (let i = 0; i < flags.length; i++) {
       const flag = flags[i] as string
+      if ('1aeEFHLoPRTz'.includes(flag)) yield* reportUnsimulated(process, [`-${flag}`])
+      if (flag === 'l') options.commands.push('\\l')
       if (!flagsWithValue.includes(flag)) {
         if (flag === 't') options.isTuplesOnly = true
         if (flag === 'A') options.isUnaligned = true
@@ -337,10 +354,12 @@ class Psql {
   }
 
   *#runMetaCommand(command: string): Task<number> {
-    const [name = '', arg] = command.replace(/;\s*$/, '').trim().split(/\s+/)
+    const [written = '', arg] = command.replace(/;\s*$/, '').trim().split(/\s+/)
+    const name = written.replace(/^(\\[dl]\w*)\+$/, '$1')
+    const isVerbose = name !== written
     const options = this.#options
     const { user, database, host, port } = options
-    if (name === '\\q') return 0
+    if (name === '\\q' || name === '\\quit') return 0
     if (name === '\\x') {
       options.isExpanded = !options.isExpanded
       yield* this.#process.print(`Expanded display is ${options.isExpanded ? 'on' : 'off'}.\n`)
@@ -364,8 +383,9 @@ class Psql {
     }
     if (name === '\\du') {
       const all = 'Superuser, Create role, Create DB, Replication, Bypass RLS'
+      const table = { columns: ['Role name', 'Attributes'], rows: [[user, all]] }
       const text = psqlTable(
-        { columns: ['Role name', 'Attributes'], rows: [[user, all]] },
+        isVerbose ? this.#withDetails(written, table, { Description: null }) : table,
         formatCell,
         'List of roles',
       )
@@ -397,10 +417,14 @@ class Psql {
         'ICU Rules',
         'Access privileges',
       ]
-      yield* this.#process.print(psqlTable({ columns, rows }, formatCell, 'List of databases'))
+      const details = { Size: '7484 kB', Tablespace: 'pg_default', Description: null }
+      const table = isVerbose
+        ? this.#withDetails(written, { columns, rows }, details)
+        : { columns, rows }
+      yield* this.#process.print(psqlTable(table, formatCell, 'List of databases'))
       return 0
     }
-    if (/^\\d(t\+?)?$/.test(name) && arg === undefined) {
+    if (/^\\dt?$/.test(name) && arg === undefined) {
       const response = yield* this.#query('show tables')
       if (!response) return 2
       const rows = (response.results[0]?.rows ?? []).map(([one = '']) => [
@@ -409,20 +433,51 @@ class Psql {
         'table',
         user,
       ])
+      const table = { columns: ['Schema', 'Name', 'Type', 'Owner'], rows }
+      const details = {
+        Persistence: 'permanent',
+        'Access method': 'heap',
+        Size: '8192 bytes',
+        Description: null,
+      }
       if (rows.length === 0) yield* this.#process.errors.write('Did not find any relations.\n')
       else
         yield* this.#process.print(
           psqlTable(
-            { columns: ['Schema', 'Name', 'Type', 'Owner'], rows },
+            isVerbose ? this.#withDetails(written, table, details) : table,
             formatCell,
             'List of relations',
           ),
         )
       return 0
     }
-    if (name === '\\d' && arg) return yield* this.#describe(arg)
-    yield* this.#process.errors.write(`invalid command ${name}\nTry \\? for help.\n`)
+    if (name === '\\d' && arg) {
+      if (isVerbose) yield* reportGap(this.#process, ignoredGap('option', `the + of ${written}`))
+      return yield* this.#describe(arg)
+    }
+    if (otherMetaCommands.test(name)) {
+      const isDisplayOnly = /^\\([dlhz?]|s[fv]?\b)/.test(name)
+      yield* reportGap(this.#process, { ...refusedGap('program', command.trim()), isDisplayOnly })
+      return 1
+    }
+    yield* this.#process.errors.write(`invalid command ${written}\nTry \\? for help.\n`)
     return 1
+  }
+
+  /** Adds the columns of a `+` form, with the same value in each row. A size is a guess. */
+  #withDetails(
+    command: string,
+    { columns, rows }: Listing,
+    details: { [name: string]: Value },
+  ): Listing {
+    if (details.Size)
+      this.#process.computer.recordGap(
+        guessedGap('program', command, `The sizes that ${command} shows are made up`),
+      )
+    return {
+      columns: [...columns, ...Object.keys(details)],
+      rows: rows.map((row) => [...row, ...Object.values(details)]),
+    }
   }
 
   *#describe(name: string): Task<number> {
