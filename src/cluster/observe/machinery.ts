@@ -123,7 +123,13 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
         runtimeOf(machine)
           ?.diagnosePod(pod.metadata.uid ?? '', state)
           .get(container)
-      return found && { lastOutput: found.lastOutput, isGuessed: found.source === 'guessed' }
+      return (
+        found && {
+          lastOutput: found.lastOutput,
+          badScript: found.badScript,
+          isGuessed: found.source === 'guessed',
+        }
+      )
     },
     logTail: (pod, name, state) =>
       containerLogTail(machineOf(pod), { podUid: pod.metadata.uid ?? '', name, state }),

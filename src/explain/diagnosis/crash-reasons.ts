@@ -1,5 +1,7 @@
 // The well-known reasons for which a server exits at startup, recognized by its last log lines.
 
+import type { RunFacts } from './facts'
+
 export interface CrashReason {
   /** A clause that follows "because". */
   readonly cause: string
@@ -26,6 +28,8 @@ type Rule = readonly [
 ]
 
 const asUser = ['securityContext.runAsUser', 'securityContext']
+const scriptFields = ['config', 'image']
+const lineEndsFix = 'Save it with Unix line ends (LF).'
 
 /** The first rule that matches wins, so the general ones come last. */
 const rules: readonly Rule[] = [
@@ -219,6 +223,18 @@ const rules: readonly Rule[] = [
     asUser,
   ],
   [
+    /(?:\r|\\r)['’]?: (?:No such file|(?:command )?not found)|(?:[Ii]llegal option -|set: -)\r/,
+    'its script has Windows line ends (CRLF)',
+    lineEndsFix,
+    scriptFields,
+  ],
+  [
+    /^exec (\S+): exec format error/m,
+    "$1 isn't a program that Linux can start",
+    'A script needs a first line such as #!/bin/sh.',
+    scriptFields,
+  ],
+  [
     /[Aa]ddress (?:already )?in use/,
     'its port is already in use',
     "Containers share their pod's ports, or with hostNetwork their node's. Give each server its own.",
@@ -249,4 +265,22 @@ export function crashReasonOf(output = ''): CrashReason | undefined {
     return { cause: fill(cause), fix: fill(fix), fields, subject, mayPass: mayPass !== undefined }
   }
   return undefined
+}
+
+/** Explains a script that exists, although the output's last line reports it as not found. */
+export function badScriptReason(
+  script: RunFacts['badScript'],
+  output: string,
+): CrashReason | undefined {
+  if (!script) return undefined
+  const { path, interpreter } = script
+  const lastLine = output.trimEnd().split('\n').at(-1) ?? ''
+  if (!lastLine.includes(path.slice(path.lastIndexOf('/') + 1))) return undefined
+  const [cause, fix] = interpreter.endsWith('\r')
+    ? [`${path} has Windows line ends (CRLF)`, lineEndsFix]
+    : [
+        `${path} needs ${interpreter}, which the image lacks`,
+        'Install that, or change the first line of the script.',
+      ]
+  return { cause, fix, fields: scriptFields, subject: path, mayPass: false }
 }

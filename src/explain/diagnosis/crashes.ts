@@ -13,7 +13,7 @@ import { missingObject, targetOf } from './broken-references'
 import { dependenciesReadyAt, dependencyVerdict } from './calls'
 import { commandFields, commandLineOf, mountedFiles, type PodContainer } from './containers'
 import { type DiagnosisContext, timeTolerance } from './context'
-import { type CrashReason, crashReasonOf } from './crash-reasons'
+import { badScriptReason, type CrashReason, crashReasonOf } from './crash-reasons'
 import { lastErrorIn, lastWordsOf, shortenLine } from './log-lines'
 import { deniedVolume } from './mounts'
 import { isAbout, probeFailure } from './probes'
@@ -123,12 +123,15 @@ function endingOf(
   // Only the user, or the stop of a machine, sends other signals.
   if (!killer && (exitCode === 137 || exitCode === 143)) return undefined
   const probe = killer && probeFailure(context, container, killer)
-  const output = context.machinery?.lastRun(pod, spec.name, 'exited')?.lastOutput ?? message
+  const facts = context.machinery?.lastRun(pod, spec.name, 'exited')
+  const output = facts?.lastOutput ?? message
   const unexpanded = !probe && unexpandedVerdict(context, container, lastErrorIn(output))
   if (unexpanded) return { verdict: unexpanded, countMin: 1 }
   const known = probe
     ? undefined
-    : (deniedVolume(context, container, { exitCode, output }) ?? crashReasonOf(output))
+    : (deniedVolume(context, container, { exitCode, output }) ??
+      badScriptReason(facts?.badScript, output) ??
+      crashReasonOf(output))
   const isCertain = probe ? probe.isCertain : known && !known.mayPass
   const dependency =
     isCertain || (!probe && exitCode === 0) ? undefined : dependencyVerdict(context, container)

@@ -43,6 +43,8 @@ export interface ProcessFacts {
 export interface RunFacts {
   /** The last log lines. Undefined unless a simulated program ended with an error. */
   readonly lastOutput: string | undefined
+  /** Its latest script that couldn't start, because the interpreter doesn't exist. */
+  readonly badScript?: { readonly path: string; readonly interpreter: string } | undefined
   /** Whether the image's program isn't known, so that its ports are guessed. */
   readonly isGuessed: boolean
 }

@@ -74,7 +74,7 @@ export function probeFailure(
   }
   const sockets = context.machinery?.openPorts(pod) ?? []
   if (sockets.some((one) => one.port === port && one.isLoopbackOnly))
-    return found(true, `, because port ${port} is open only for localhost`)
+    return found(true, `, because port ${port} is open only for localhost (127.0.0.1)`)
   const open = sockets.map((one) => one.port)
   const declared = spec.ports?.map(({ containerPort }) => containerPort) ?? []
   const others = open.length > 0 && pod.spec.containers.length === 1 ? open : declared

@@ -479,7 +479,7 @@ const referenceCauses = {
   ],
   onlyLoopback: ({ pod, port }: { pod: string; port: number }) => [
     'only on localhost',
-    `${pod} listens on port ${port} only for localhost.`,
+    `${pod} listens on port ${port} only for localhost (127.0.0.1).`,
   ],
   deadEndpoint: (
     dead: On & { isRemoved: boolean; stranger?: string; all?: Names },

@@ -10,7 +10,7 @@ import type { ImageFallback } from '../../userland/images/fallback'
 import { isPartial } from '../../userland/images/image'
 import { type LinuxKernel, linuxKernel } from '../../userland/linux/kernel'
 import type { Cgroup } from '../../userland/shell/cpu/cgroup'
-import { machineProgramPrefix } from '../../userland/shell/execute'
+import { type BadScript, machineProgramPrefix } from '../../userland/shell/execute'
 import type { Hardware } from '../../userland/shell/hardware'
 import type { ListedProcess } from '../../userland/shell/listed-process'
 import type { NamespaceIds } from '../../userland/shell/namespaces'
@@ -93,6 +93,8 @@ export class ContainerComputer implements Computer {
    * none.
    */
   crashMessage: string | undefined
+  /** The latest script that couldn't start. */
+  badScript: BadScript | undefined
 
   /**
    * With `replay`, the programs fast-forward from their original start time to the present.
@@ -399,6 +401,10 @@ export class ContainerComputer implements Computer {
 
   recordGuessedProgram(gap: Gap): void {
     this.#owner.recordGuessedProgram(gap)
+  }
+
+  noteBadScript(script: BadScript): void {
+    this.badScript = script
   }
 
   onException(name: string, error: unknown): string {

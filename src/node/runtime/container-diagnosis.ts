@@ -10,6 +10,7 @@ export interface ContainerDiagnosis {
   readonly source: BehaviorSource | undefined
   /** Its last log lines. Undefined unless a simulated program ended with an error, not by a signal. */
   readonly lastOutput: string | undefined
+  readonly badScript?: ContainerStatus['badScript']
 }
 
 const signalCodeBase = 128
@@ -20,11 +21,12 @@ export function diagnose(
   shim: Shim,
   images: ImageStore,
 ): ContainerDiagnosis {
-  const { id, exitCode, finishedAt } = status
+  const { id, exitCode, finishedAt, badScript } = status
   const source = sourceOf(status, shim, images)
-  const hasFailed = !source && exitCode !== 0 && exitCode < signalCodeBase
+  const hasFailed = !source && exitCode !== 0 && (exitCode < signalCodeBase || exitCode === 255)
   return {
     source,
+    ...(badScript && { badScript }),
     lastOutput: hasFailed ? shim.logs.tail(id, finishedAt - outputPeriod) : undefined,
   }
 }

@@ -1,4 +1,5 @@
 // The state of a container: whether its programs are in memory, their source, and their exit.
+import type { BadScript } from '../../userland/shell/execute'
 import type { ContainerComputer } from './container-computer'
 import type { OomScope } from './cri'
 
@@ -37,4 +38,5 @@ export interface ContainerExit {
   /** Why the OOM killer ended the container. Undefined if it didn't. */
   readonly oom?: OomScope
   readonly message?: string | undefined
+  readonly badScript?: BadScript | undefined
 }

@@ -598,6 +598,6 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
     this.#loadedComputer?.end()
     this.cpu.end()
     this.#options.sockets.close(({ owner }) => owner === this)
-    this.exited.resolve(exit)
+    this.exited.resolve({ ...exit, badScript: this.#loadedComputer?.badScript })
   }
 }

@@ -554,7 +554,7 @@ export class Containerd implements Process, Cri {
   }
 
   #onExit(id: string, running: RunningContainer, exit: ContainerExit): void {
-    const { code: exitCode, reason, message } = exit
+    const { code: exitCode, reason, message, badScript } = exit
     const { terminationLog } = running
     const status = this.#records.container(id)
     if (!status) return
@@ -567,6 +567,7 @@ export class Containerd implements Process, Cri {
       exitCode,
       reason: reason ?? (exitCode === 0 ? 'Completed' : 'Error'),
       ...(message ? { message } : {}),
+      ...(badScript && { badScript }),
       ...(terminationLog ? { terminationLog } : {}),
     }
     this.#records.putContainer(exited)

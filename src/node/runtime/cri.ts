@@ -7,6 +7,7 @@ import type { Bytes } from '../../std/bytes'
 import type { FileSystem } from '../../userland/files/file-system'
 import type { User } from '../../userland/files/user'
 import type { HttpResponse, PortService } from '../../userland/net/network'
+import type { BadScript } from '../../userland/shell/execute'
 
 /**
  * The name under which any container runtime publishes its CRI service on a machine, in place of a
@@ -229,6 +230,8 @@ export interface ContainerStatus {
    * lacks. Undefined if it guesses nothing.
    */
   readonly guessed?: 'program' | 'details' | undefined
+  /** The exited container's latest script that lacked its interpreter. Only the diagnosis reads it. */
+  readonly badScript?: BadScript
 }
 
 export interface PodRuntimeStatus {

@@ -15,8 +15,8 @@ export type Launch =
   | {
       readonly ok: false
       /**
-       * Whether the file exists but has an invalid executable format, so that the container starts
-       * and exits immediately.
+       * Whether the file exists but has an invalid format or lacks its interpreter, so that the
+       * container starts and exits immediately.
        */
       readonly isBroken: boolean
       readonly why: string
@@ -41,7 +41,9 @@ export function resolveCommand(context: LaunchContext, args: readonly string[]):
   const files = filesToSearch(context, name, path)
   const found = findExecutable(computer as Computer, files, new Map([['PATH', path]]), args)
   if (found.ok) return found
-  const { why } = found
+  const { why, badScript } = found
+  if (badScript)
+    return { ok: false, isBroken: true, why: `exec ${badScript.path}: no such file or directory` }
   const isBroken = why === 'Exec format error'
   if (isBroken) return { ok: false, isBroken, why: `exec ${name}: exec format error` }
   return { ok: false, isBroken, why: `exec: "${name}": ${reasonOf(name, why)}` }

@@ -14,6 +14,12 @@ export interface Executable {
   readonly style: Style
 }
 
+/** A script whose first line names no existing file. With Windows line ends, that ends in `\r`. */
+export interface BadScript {
+  readonly path: string
+  readonly interpreter: string
+}
+
 /**
  * The result of resolving a command. On failure, the code is 127 if the command does not exist and
  * 126 if it cannot be executed.
@@ -26,10 +32,12 @@ export type ExecutableResult =
       readonly why: 'not found' | 'Permission denied' | 'Is a directory' | 'Exec format error'
       /** The name of the program or interpreter, if a real computer may have it installed. */
       readonly missing?: string | undefined
+      /** Set if the command is a script that exists, and only its interpreter doesn't. */
+      readonly badScript?: BadScript
     }
 
 export const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
-const systemProgram = /^(?:\/usr(?:\/local)?)?\/s?bin\/([^/]+)$/
+const systemProgram = /^(?:\/usr(?:\/local)?)?\/s?bin\/([^/\r]+)$/
 const interpretersMax = 4
 /** The prefix that marks a binary as the GNU variant of a program, as in `gnu/ls`. */
 const gnuPrefix = 'gnu/'
@@ -51,7 +59,9 @@ export function findExecutable(
 ): ExecutableResult {
   const found = findInstalled(computer, files, variables, args)
   if (!found.ok && found.missing) computer.noteMissingProgram?.(found.missing)
-  return found.ok || found.code !== 127 ? found : (guessFor(computer, files, args) ?? found)
+  if (!found.ok && found.badScript) computer.noteBadScript?.(found.badScript)
+  const isFound = found.ok || found.code !== 127 || found.badScript
+  return isFound ? found : (guessFor(computer, files, args) ?? found)
 }
 
 function guessFor(
@@ -76,7 +86,8 @@ export function findInstalled(
   const directories = (variables.get('PATH') ?? defaultPath).split(':')
   for (const directory of name === '' ? [] : directories) {
     const found = executableAt(computer, files, `${directory || '.'}/${name}`, args, 0)
-    if (found.ok || (found.code === 126 && found.why !== 'Is a directory')) return found
+    if (found.ok || found.badScript || (found.code === 126 && found.why !== 'Is a directory'))
+      return found
   }
   return { ok: false, code: 127, why: 'not found', missing: name }
 }
@@ -127,15 +138,21 @@ interface Script {
 
 /**
  * Resolves a script with a shebang line such as `#!/usr/bin/env python3`. The interpreter receives
- * the script's path and arguments.
+ * the script's path and arguments. As in Linux, a carriage return is part of the line's last word.
  */
 function scriptAt(computer: Computer, files: UserFiles, script: Script): ExecutableResult {
   const { path, node, args, depth } = script
-  const [, interpreter, option] = /^#![ \t]*([^\s]+)[ \t]*([^\r\n]*)/.exec(node.content) ?? []
+  const [, interpreter, option] = /^#![ \t]*([^ \t\n]+)[ \t]*([^\n]*)/.exec(node.content) ?? []
   if (!interpreter || depth >= interpretersMax) {
     return { ok: false, code: 126, why: 'Exec format error' }
   }
-  const argv = [interpreter, ...(option ? [option] : []), path, ...args.slice(1)]
+  const argv = [
+    interpreter,
+    ...(option ? [option.replace(/[ \t]+$/, '')] : []),
+    path,
+    ...args.slice(1),
+  ]
   const found = executableAt(computer, files, interpreter, argv, depth + 1)
-  return found.ok || found.code !== 127 ? found : (guessFor(computer, files, argv) ?? found)
+  if (found.ok || found.code !== 127) return found
+  return guessFor(computer, files, argv) ?? { ...found, badScript: { path, interpreter } }
 }

@@ -10,6 +10,7 @@ import type { Download } from '../net/download'
 import type { Network } from '../net/network'
 import type { ParsedUrl } from '../net/url'
 import type { Cgroup } from './cpu/cgroup'
+import type { BadScript } from './execute'
 import type { Hardware } from './hardware'
 import type { ListedProcess } from './listed-process'
 import type { NamespaceIds, Namespaces } from './namespaces'
@@ -78,6 +79,8 @@ export interface Computer extends GapRecorder {
   noteMissingProgram?(name: string): void
   /** Like `noteMissingProgram`, if the process only tested for it, as `command -v` does. */
   noteFailedLookup?(name: string): void
+  /** Records that a script couldn't start, for the diagnosis. Undefined outside containers. */
+  noteBadScript?(script: BadScript): void
   /** Like `recordProgram`, for a whole line that the user has typed. */
   recordLine?(line: string): CommandRecording
   /**

@@ -93,10 +93,12 @@ function serve(process: Process, source: string): Task<number> {
   const [, portVariable = ''] = /env\("((?:APP_|HTTP_|SERVER_)?PORT)"/i.exec(code) ?? []
   const port = Number(variables.get(portVariable) || (inAddress ?? inVariable))
   const body = responseOf(code, computer.hostname)
-  if (!port || body === undefined || computer.program(describedProgramName)) return guess(process)
+  const isLoopbackOnly = isLoopbackList(host)
+  if (!port || body === undefined || computer.program(describedProgramName))
+    return guess(process, process, isLoopbackOnly)
   // Go's runtime handles SIGTERM even in a container's first process.
   process.handle('TERM', () => process.exit(2))
-  return serveResponse(process, code, { port, body, isLoopbackOnly: isLoopbackList(host) })
+  return serveResponse(process, code, { port, body, isLoopbackOnly })
 }
 
 /** Prefers the handler of `/`. Undefined if the response has a value other than the host name. */

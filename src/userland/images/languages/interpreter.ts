@@ -46,6 +46,7 @@ export function interpreter(options: InterpreterOptions): Program {
       if (second === 'http.server') return yield* pythonHttpServer(process, args.slice(2))
       return yield* serveScript(process, '')
     }
+    if (language === 'php' && process.args.includes('-S')) return yield* serveScript(process, '')
     const flag = args.findIndex((arg) => /^-\w+$/.test(arg) && arg.endsWith(codeFlag.slice(1)))
     if (flag >= 0) return yield* runCode(process, args[flag + 1] ?? '', language)
     const path = args.find((arg) => !arg.startsWith('-'))

@@ -14,9 +14,12 @@ const portPatterns = [
   /\bport\s*[=:]\s*(?:\w+(?:\.\w+)*\s*\|\|\s*)?(\d{2,5})/i,
   /HTTPServer\(\(['"][^'"]*['"],\s*(\d+)/,
 ]
-/** Matches the literal address in a call that starts a server. */
+/** Matches the address in a call that starts a server: a literal, or the name of a variable. */
 const addressPattern =
-  /(?:\.listen\(\s*\w+,|\.run\([^()]*\bhost\s*=|HTTPServer\(\()\s*['"`]([^'"`]*)/g
+  /(?:\.listen\(\s*\w+,|\.(?:run|listen)\([^()]*\bhost\s*[=:]|HTTPServer\(\()\s*(?:['"`]([^'"`]*)|(\w+)\s*[,)}])/g
+/** Matches a call of Flask's or uvicorn's `run` whose arguments are all named, and none is the host. */
+const defaultRunPattern =
+  /\b(?:app(?:lication)?\.run\(|uvicorn\.run\([^,()]+,?)(?:\s*(?!host)\w+\s*=(?:[^,()]|\((?:[^()]|\([^()]*\))*\))+(?:,|(?=\))))*\s*\)/
 const responsePatterns = [
   /\bres(?:ponse)?\.(?:end|send|write)\(\s*(['"`])([\s\S]*?)\1/,
   /wfile\.write\(\s*b(['"])([\s\S]*?)\1/,
@@ -36,16 +39,32 @@ export function* serveScript(process: Process, code: string, explicitPort = 0): 
   const portInCode = portPatterns.map((pattern) => pattern.exec(code)?.[1]).find((found) => found)
   const port = explicitPort || Number(portInCode ?? 0)
   const text = extractResponse(code)
-  if (!(port > 0) || text === undefined) return yield* guess(process)
+  // A server such as gunicorn imports the script, and so skips the script's own call.
+  const isLoopbackInCode = !explicitPort && listensOnLoopback(code)
+  if (!(port > 0) || text === undefined) return yield* guess(process, process, isLoopbackInCode)
   const { hostname } = process.computer
   const body = text
     .replace(/\\n/g, '\n')
     .replace(/\$\{[^}]*hostname[^}]*\}|\{[^}]*hostname[^}]*\}/gi, hostname)
-  // A server such as gunicorn imports the script, and so skips the script's own call.
-  const isLoopbackOnly = explicitPort
-    ? bindsLoopback(process, port)
-    : isLoopbackList([...code.matchAll(addressPattern)].map(([, address]) => address).join())
+  const isLoopbackOnly = explicitPort ? bindsLoopback(process, port) : isLoopbackInCode
   return yield* serveResponse(process, code, { port, body, isLoopbackOnly })
+}
+
+/** Whether a script's server listens only on a loopback address, as stated or by default. */
+export function listensOnLoopback(source: string): boolean {
+  const code = source.replace(/^[ \t]*(#|\/\/).*/gm, '')
+  const constants = new Map(
+    [...code.matchAll(/\b(\w+) *= *['"]([^'"\n]*)['"] *;? *$/gm)].map(([, name, text]) => [
+      name,
+      text,
+    ]),
+  )
+  const addresses = [...code.matchAll(addressPattern)].map(
+    ([, literal, name]) => literal ?? constants.get(name) ?? '',
+  )
+  if (addresses.length > 0) return isLoopbackList(addresses.join())
+  if (/\bfastify\b/i.test(code)) return /\.listen\(\s*\{\s*port\b[^,{}]*\}/.test(code)
+  return /\bFlask\(|\buvicorn\b/.test(code) && defaultRunPattern.test(code)
 }
 
 /** Serves the response that was found in a program's source code. */

@@ -41,9 +41,9 @@ function isJavaOrDatabase({ args: [command = ''], variables }: Process, image: s
 /**
  * Stands in for an unknown program, unless the user has described it. Runs as a generic server on
  * the pod's declared ports, or as a short batch job that succeeds. Its output states that it is
- * simulated. The arguments and variables of `command` give its bind address.
+ * simulated. The arguments and variables of `command` give its bind address, unless its source does.
  */
-export function* guess(process: Process, command = process): Task<number> {
+export function* guess(process: Process, command = process, isLoopbackOnly = false): Task<number> {
   const { computer } = process
   const described = computer.program(describedProgramName)
   if (described) return yield* described(process)
@@ -76,7 +76,7 @@ export function* guess(process: Process, command = process): Task<number> {
       name: process.args[0] ?? 'server',
       // Only the first declared port is certain enough to conflict with another container's.
       isPreemptible: port !== ports[0],
-      isLoopbackOnly: bindsLoopback(command, port),
+      isLoopbackOnly: isLoopbackOnly || bindsLoopback(command, port),
       http: (request, from) => {
         const { method, path } = request
         const response = guessedResponse(computer, port, request)

@@ -68,6 +68,8 @@ export function resolveExternal(
   }
   if (found.why === 'Is a directory') return shell.newError('isFolder', name, 126)
   if (found.code === 126) return new ShellError(`${name}: ${found.why}`, 126)
+  if (found.badScript && shell.dialect === 'bash')
+    return new ShellError(`${found.badScript.path}: cannot execute: required file not found`, 127)
   const advice = shell.process.computer.adviceForMissing?.(name)
   if (advice !== undefined) return new ShellError(advice, 127)
   return shell.newError(name.includes('/') ? 'noSuchProgram' : 'notFound', name, 127)
