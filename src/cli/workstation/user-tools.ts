@@ -28,7 +28,8 @@ export function userTools(env: ProcessEnv, options: UserToolsOptions): UserTools
   const { dial, onExit, onForward, lab, help, open, download, adviceForHost } = options
   const programs = {
     code: pageEditor,
-    docker: lazyProgram(dockerModule, ({ docker }) => {
+    docker: lazyProgram(dockerModule, ({ dockerFor }) => {
+      const docker = dockerFor(options.docker.installer)
       return (process) => docker.run(options.docker, process, process.args.slice(1))
     }),
     git: lazyProgram(gitModule, ({ git }) => git),

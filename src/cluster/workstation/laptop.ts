@@ -79,7 +79,7 @@ export class Laptop {
 
   constructor(env: ProcessEnv, { kubeconfig, images, masterLogin }: LaptopOptions, lab: LabHost) {
     this.#lab = lab
-    this.#docker = dockerHost(env, lab, images)
+    this.#docker = dockerHost(env, lab, { images, state: this.installer })
     this.#env = env
     this.#kubeconfig = kubeconfig
     const network = () => this.#startWorkstation().computer.network

@@ -59,7 +59,9 @@ const clusterNameLengthMax = 48
 const clusterName: Check = (value) =>
   typeof value === 'string' &&
   value.length <= clusterNameLengthMax &&
-  /^(?!(outside|lb-1|any-worker)$)[a-z0-9]([-a-z0-9]*[a-z0-9])?$/.test(value) &&
+  /^(?!(outside|lb-1|any-worker)$|[\d.]*\.\d+$|.*(\.[.-]|-\.))[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/.test(
+    value,
+  ) &&
   !isReservedNodeName(value)
     ? undefined
     : `must be up to ${clusterNameLengthMax} lowercase letters, digits and "-", and not a reserved host name`

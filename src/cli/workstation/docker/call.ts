@@ -51,6 +51,14 @@ export function imageTool(name: string, tool: ImageTool) {
 export const printStatus = (process: Process, line: string): Task<unknown> =>
   process.errors.write(bytesOf(`${line}\n`))
 
+/** Prints rows as Docker's tabwriter does. */
+export function printTable(process: Process, rows: readonly (readonly string[])[]): Task<void> {
+  const widthOf = (column: number) => Math.max(7, ...rows.map((row) => row[column]?.length ?? 0))
+  const lines = rows.map((row) => row.map((cell, column) => cell.padEnd(widthOf(column))))
+  return process.print(lines.map((cells) => `${cells.join('   ').trimEnd()}\n`).join(''))
+}
+
+export const daemonError = 'Error response from daemon:'
 export const daemonUrl = (ip: string): string => `tcp://${ip}:2376`
 
 /** Returns the daemon that `DOCKER_HOST` selects, with its images. */
@@ -66,7 +74,7 @@ export function daemonOf({ host, process }: DockerCall) {
 }
 
 export function setTag({ host }: DockerCall, tag: ImageTag): void {
-  const error = host.setTag(tag)
+  const error = host.perform({ type: 'setImageTag', ...tag })
   if (error) throw new CliFailure(`Error: ${error}`)
 }
 

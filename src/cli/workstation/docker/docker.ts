@@ -1,13 +1,17 @@
-// Docker's commands that build and publish images. It runs no containers.
+// Docker's commands that build and publish images, and that control the nodes of kind and minikube.
 
+import type { ClusterSpec, InstallerName } from '../../../lab/spec/spec'
 import type { Task } from '../../../sim/task'
+import type { Gap } from '../../../std/gap'
 import { defineFlags } from '../../../std/pflag/flags'
+import type { CommandTable } from '../../cobra/command'
 import { ignoredFlags, withHandling } from '../../cobra/flag-gaps'
 import { build } from './build'
 import { type DockerCall, daemonOf, imageTool, operandsOf, printStatus } from './call'
+import { containerCommands } from './containers'
 import { list, pull, push, remove, tag } from './images'
 
-const usage = `This is Kubarium's simulation of Docker. It builds images, and runs no containers.
+const usage = `This is Kubarium's simulation of Docker. It builds images, and runs no containers of yours.
 
   docker build -t NAME DIRECTORY   Build an image, also with -f, --build-arg and --target
   docker tag IMAGE NAME            Give an image another name
@@ -15,6 +19,12 @@ const usage = `This is Kubarium's simulation of Docker. It builds images, and ru
   docker pull NAME                 Get an image from its registry
   docker images                    List the images on this computer
   docker rmi IMAGE                 Remove an image from this computer
+
+With the presets "kind" and "minikube", the nodes are containers:
+
+  docker ps [-a]                   List them
+  docker stop NODE                 Shut one down. There are also kill, start and restart
+  docker exec -it NODE bash        Run a shell or a command on one
 `
 
 const buildCommand = {
@@ -52,33 +62,46 @@ const imageCommands = {
   tag: { run: tag },
 }
 
-export const docker = imageTool('docker', {
+const inGroup = (group: string, table: CommandTable<DockerCall>) =>
+  Object.fromEntries(Object.entries(table).map(([name, one]) => [`${group} ${name}`, one]))
+
+const commands: CommandTable<DockerCall> = {
+  '': {
+    run: (call) => (call.flags.is('version') ? version(call) : call.process.print(usage)),
+    flags: defineFlags({ bool: 'v|version' }),
+  },
+  ...imageCommands,
+  ...inGroup('image', imageCommands),
+  'builder build': buildCommand,
+  'buildx build': buildCommand,
+  'image ls': { ...listCommand, aliases: ['list'] },
+  'image rm': { ...removeCommand, aliases: ['remove'] },
+  images: listCommand,
+  login: {
+    run: login,
+    flags: defineFlags({ bool: 'password-stdin', string: 'p|password u|username' }),
+  },
+  logout: { run: ({ process }) => process.print('No credentials are stored here.\n') },
+  rmi: removeCommand,
+  version: { run: version, flags: ignoredFlags({ string: 'f|format' }) },
+}
+
+const forImages = imageTool('docker', { usage, commands })
+const withNodes = imageTool('docker', {
   usage,
   commands: {
-    '': {
-      run: (call) => (call.flags.is('version') ? version(call) : call.process.print(usage)),
-      flags: defineFlags({ bool: 'v|version' }),
-    },
-    ...imageCommands,
-    ...Object.fromEntries(
-      Object.entries(imageCommands).map(([name, one]) => [`image ${name}`, one]),
-    ),
-    'builder build': buildCommand,
-    'buildx build': buildCommand,
-    'image ls': { ...listCommand, aliases: ['list'] },
-    'image rm': { ...removeCommand, aliases: ['remove'] },
-    images: listCommand,
-    login: {
-      run: login,
-      flags: defineFlags({ bool: 'password-stdin', string: 'p|password u|username' }),
-    },
-    logout: { run: ({ process }) => process.print('No credentials are stored here.\n') },
-    rmi: removeCommand,
-    version: { run: version, flags: ignoredFlags({ string: 'f|format' }) },
+    ...commands,
+    ...containerCommands,
+    ...inGroup('container', containerCommands),
+    'container ls': { ...containerCommands.ps, aliases: ['list'] },
   },
 })
 
-export const { foreseeGap } = docker
+export const dockerFor = (installer: InstallerName | undefined) =>
+  installer === 'kind' || installer === 'minikube' ? withNodes : forImages
+
+export const foreseeGap = (args: readonly string[], { installer }: ClusterSpec): Gap | undefined =>
+  dockerFor(installer).foreseeGap(args)
 
 function* buildAndPush(call: DockerCall): Task<void> {
   const { flags } = call

@@ -9,14 +9,14 @@ import { danglingRepository } from './build'
 import {
   checkReference,
   type DockerCall,
+  daemonError,
   daemonOf,
   digestIn,
   operandsOf,
   printStatus,
+  printTable,
   setTag,
 } from './call'
-
-const daemonError = 'Error response from daemon:'
 
 const familiarName = (full: string) => full.replace(/^docker\.io\/(library\/)?/, '')
 const isDangling = (full: string) => familiarName(full).startsWith(`${danglingRepository}:`)
@@ -118,9 +118,5 @@ export function* list(call: DockerCall): Task<void> {
   const table = call.flags.is('quiet')
     ? rows.map((row) => row.slice(2, 3))
     : [['REPOSITORY', 'TAG', 'IMAGE ID', 'SIZE'], ...rows]
-  const widths = table[0]?.map((_, column) => Math.max(...table.map((row) => row[column]!.length)))
-  for (const row of table) {
-    const cells = row.map((cell, column) => cell.padEnd(widths![column]!))
-    yield* call.process.print(`${cells.join('   ').trimEnd()}\n`)
-  }
+  yield* printTable(call.process, table)
 }

@@ -62,6 +62,11 @@ kubectl create ingress web --rule "web.127.0.0.1.nip.io/*=web:8080"; minikube tu
     expect(run('sleep 60; kubectl top nodes')).toContain('minikube ')
   })
 
+  it('keeps its nodes at a second `start`, and runs them as containers', () => {
+    expect(run('minikube start --nodes 3 --ha')).toMatch(/Done!.*number of nodes.*HA/s)
+    expect(run("docker ps --format '{{.Names}} {{.Image}}'")).toMatch(/^minikube \S+kicbase\S+\n$/)
+  })
+
   it('adds, stops, starts and deletes a worker', () => {
     const workers = 'kubectl get node -l minikube.k8s.io/primary=false'
     expect(run(`minikube node add --worker=false; ${workers}`)).toMatch(
@@ -80,7 +85,7 @@ kubectl create ingress web --rule "web.127.0.0.1.nip.io/*=web:8080"; minikube tu
     ['kind create cluster', '--preset kind,'],
     ['minikube start -p "a b"', 'not a valid cluster name'],
     ['minikube start -p localhost', 'not a valid cluster name'],
-    ['minikube start --nodes 9999', 'at most 100 nodes'],
+    ['minikube start -p a --nodes 9999', 'at most 100 nodes'],
     ['minikube delete; minikube start', '--preset minikube,'],
   ])('`%s` fails with "%s"', (line, text) => {
     expect(type(line)).toMatchObject({ stderr: expect.stringContaining(text), exitCode: 1 })
@@ -91,6 +96,7 @@ describe('kind', () => {
   const { cluster, type, run } = boot('kind', '1')
   const create = (config: string) =>
     `kind create cluster --config - <<EOF\nkind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\n${config}\nEOF`
+  const mapping = (list: string) => `nodes: [{extraPortMappings: [${list}]}]`
   const twoNodes = create(`networking: {disableDefaultCNI: true}
 nodes:
 - role: worker
@@ -103,9 +109,24 @@ nodes:
     ['nodes: [{role: master}]', '"master" is not a valid node role'],
     ['nodes: [{role: worker}]', 'at least one control-plane node'],
     ['nodes: [{rol: worker}]', 'field rol not found in type v1alpha4.Node'],
+    ['name: A', "'A' is not a valid cluster name, cluster names must match"],
+    [
+      mapping(
+        '{hostPort: 80, containerPort: 1}, {hostPort: 80, containerPort: 2, listenAddress: 127.0.0.2}',
+      ),
+      'already allocated',
+    ],
     ['nodes: 3', 'is not a list'],
     ['nodes: [{extraPortMappings: [{hostPort: 70000}]}]', 'invalid port number: 70000'],
   ])('rejects `%s`', (config, error) => expect(run(create(config))).toContain(error))
+
+  it('accepts a dotted name, a random port, and one port on two addresses', () => {
+    const [a, b] = [1, 2].map(
+      (n) => `{hostPort: 80, containerPort: 1, listenAddress: 127.0.0.${n}}`,
+    )
+    const config = `name: v1.a\n${mapping(`${a}, ${b}, {hostPort: -1, containerPort: 1}`)}`
+    expect(run(create(config))).toContain('--cluster-name v1.a,')
+  })
 
   it("needs another run for a first worker, which changes the master's role", () => {
     expect(boot('kind').run(twoNodes)).toContain('--preset kind --workers 1,')
@@ -131,8 +152,53 @@ kubectl patch ingress web --subresource status -p 'status: {loadBalancer: {ingre
     expect(run('curl a.test')).toContain('--resolve a.test:80:127.0.0.1')
   })
 
-  it('creates the running cluster again, but needs another run after `delete`', () => {
-    expect(type(twoNodes.replace('--config', '--wait 1m --config')).exitCode).toBe(0)
+  it.each([
+    ['docker ps', /^CONTAINER ID {3}IMAGE .* kindest\/node:.* Up .* kind-worker\n.*:8080->30080/s],
+    ['docker container ls -qf name=work -f name=none -f label=io.x-k8s.kind.cluster', /^\w{12}\n$/],
+    ["docker inspect -f '{{.NetworkSettings.Networks.kind.IPAddress}}' kind-worker", /^172.18.0.3/],
+    [
+      "echo in | docker exec -i -e 'A=b c' kind-worker sh -c 'cat; pwd; echo $A; exit 3'; echo $?",
+      /^in\n\/\nb c\n3\n$/,
+    ],
+    ['echo in | docker exec kind-worker cat', /^$/],
+    ['docker exec kind-worker nope; echo $?', /"nope": executable file not found in \$PATH\n127/],
+    ['docker stop nope kind-worker; echo $?', /^kind-worker\n1\n.*No such container: nope/],
+    [
+      "docker ps -f status=exited --format 'table {{.Names}}\\t{{.Status}}'",
+      /^NAMES {9}STATUS\nkind-worker {3}Exited/,
+    ],
+    ['docker kill kind-worker; docker exec kind-worker id', /cannot kill.*\n.*is not running/],
+    ['docker start kind-worker; docker exec kind-worker hostname', /^(kind-worker\n){2}$/],
+    ['docker kill kind-worker; docker restart kind-worker; docker ps -q', /(\w{12}\n){2}$/],
+  ])('treats the nodes as containers in `%s`', (line, output) => expect(run(line)).toMatch(output))
+
+  it.each([
+    ['docker run nginx', ['refused docker run']],
+    ['docker ps --format {{.Size}}', ['refused --format {{.Size}}']],
+    [
+      'k9s 2>/dev/null; kubctl; command -v podman nope; which k9s',
+      ['refused k9s', 'guessed podman', 'guessed k9s'],
+    ],
+    ['helm install a oci://r/a', ['refused oci://r/a']],
+    [
+      "helm create c; echo '{{encryptAES 1}}' > c/templates/a; helm template c",
+      ['refused encryptAES'],
+    ],
+    ['kubectl get nodes --profile cpu', ['ignored --profile']],
+    [
+      'echo "#!/bin/sh" > kubectl-a-b_c; chmod +x kubectl-*; PATH=$PATH:. kubectl a b-c d || k9s',
+      [],
+    ],
+  ])('records the gaps of `%s`', (line, gaps) => {
+    const { reachedCount } = cluster.sim.causes.gaps
+    run(line)
+    expect(
+      cluster.sim.causes.gaps.since(reachedCount).map((gap) => `${gap.handling} ${gap.name}`),
+    ).toEqual(gaps)
+  })
+
+  it('refuses a second creation, and needs another run after `delete`', () => {
+    expect(run(twoNodes)).toContain('node(s) already exist for a cluster with the name "kind"')
     expect(run('kind get kubeconfig > k; kubectl --kubeconfig k get svc')).toContain('web')
     expect(run('kind delete cluster; kind get clusters')).toMatch(/as off.*No kind clusters found/s)
     expect(type(twoNodes).exitCode).toBe(1)

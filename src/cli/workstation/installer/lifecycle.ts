@@ -71,9 +71,8 @@ export function requireCluster(
 ): void {
   const { installer, name, masters, workers } = wanted
   if (!parseSpec({ clusterName: name }).ok) {
-    throw new CliFailure(
-      `'${name}' is not a valid cluster name. Use up to 48 lowercase letters, digits and "-", but no host name such as localhost.`,
-    )
+    const notice = `'${name}' is not a valid cluster name. Use up to 48 lowercase letters, digits and "-", but no host name such as localhost.`
+    throw new CliFailure(/^[a-z\d.-]+$/i.test(name) ? refusedGap('operand', name, notice) : notice)
   }
   if (masters > mastersMax || masters + workers > installerNodesMax) {
     throw new CliFailure(

@@ -7,7 +7,11 @@ import { CliFailure } from '../../cobra/failure'
 export interface KindNode {
   readonly isMaster: boolean
   readonly labels: { readonly [key: string]: string }
-  readonly ports: readonly { readonly hostPort: number; readonly port: number }[]
+  readonly ports: readonly {
+    readonly hostPort: number
+    readonly port: number
+    readonly address: string
+  }[]
 }
 
 export interface KindConfig {
@@ -43,8 +47,9 @@ const types = {
 }
 
 const portMax = 65_535
+const anyAddress = '0.0.0.0'
 
-const invalid = (reason: string) => new CliFailure(`failed to create cluster: ${reason}`)
+export const invalid = (reason: string) => new CliFailure(`failed to create cluster: ${reason}`)
 
 export function decode(text: string): Fields {
   const parsed = parseYaml(text)
@@ -63,11 +68,12 @@ export function parseConfig(document: Fields): KindConfig {
   const nodes = listed.length > 0 ? listed : defaultConfig.nodes
   const masters = nodes.filter(({ isMaster }) => isMaster)
   if (masters.length === 0) throw invalid('must have at least one control-plane node')
-  const hostPorts = new Set<number>()
-  for (const { hostPort } of nodes.flatMap(({ ports }) => ports)) {
-    if (hostPorts.has(hostPort))
-      throw invalid(`Bind for 0.0.0.0:${hostPort} failed: port is already allocated`)
-    hostPorts.add(hostPort)
+  const bound = new Map<number, readonly string[]>()
+  for (const { hostPort, address } of nodes.flatMap(({ ports }) => ports)) {
+    const others = bound.get(hostPort) ?? []
+    if (others.some((other) => other === address || [other, address].includes(anyAddress)))
+      throw invalid(`Bind for ${address}:${hostPort} failed: port is already allocated`)
+    bound.set(hostPort, [...others, address])
   }
   const name = cluster.name ? String(cluster.name) : undefined
   return { name, nodes: [...masters, ...nodes.filter(({ isMaster }) => !isMaster)], ignored }
@@ -110,13 +116,21 @@ function patchedLabels(patch: string, role: string, ignored: string[]): string[]
 
 function parseMapping(value: unknown, ignored: string[]): KindNode['ports'] {
   const mapping = checkFields(value, 'PortMapping', ignored)
-  const [hostPort, port] = [mapping.hostPort ?? 0, mapping.containerPort ?? 0].map((number) => {
-    if (typeof number === 'number' && Number.isInteger(number) && number >= 0 && number <= portMax)
-      return number
-    throw invalid(`invalid port number: ${number}`)
-  })
+  const [hostPort = 0, port = 0] = [mapping.hostPort ?? 0, mapping.containerPort ?? 0].map(
+    (number) => {
+      if (
+        typeof number === 'number' &&
+        Number.isInteger(number) &&
+        number >= -1 &&
+        number <= portMax
+      )
+        return number
+      throw invalid(`invalid port number: ${number}`)
+    },
+  )
   const protocol = String(mapping.protocol ?? 'TCP').toUpperCase()
-  if (protocol === 'TCP' && hostPort && port) return [{ hostPort, port }]
+  const address = String(mapping.listenAddress || anyAddress).replace(/^::$/, anyAddress)
+  if (protocol === 'TCP' && hostPort > 0 && port > 0) return [{ hostPort, port, address }]
   ignored.push(protocol === 'TCP' ? 'a mapping without both ports' : `a ${protocol} mapping`)
   return []
 }

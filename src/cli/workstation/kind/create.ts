@@ -9,8 +9,14 @@ import { reportGap } from '../../../userland/shell/options'
 import { readAll, readPath } from '../../../userland/shell/streams'
 import { unwrapFile } from '../../cobra/failure'
 import type { InstallerCall } from '../installer/host'
-import { createCluster, patchNode, perform, requireCluster } from '../installer/lifecycle'
-import { decode, defaultConfig, parseConfig } from './config'
+import {
+  createCluster,
+  existingCluster,
+  patchNode,
+  perform,
+  requireCluster,
+} from '../installer/lifecycle'
+import { decode, defaultConfig, invalid, parseConfig } from './config'
 
 const configBytesMax = 256 * 1024
 
@@ -27,6 +33,12 @@ export function* create(call: InstallerCall): Task<void> {
   const document = yield* readConfig(call)
   const config = document ? parseConfig(document) : defaultConfig
   const name = nameOf(call, config.name)
+  if (!/^[a-z0-9.-]+$/.test(name))
+    throw invalid(
+      `'${name}' is not a valid cluster name, cluster names must match \`^[a-z0-9.-]+$\``,
+    )
+  if (host.state.isCreated && existingCluster(host, 'kind') === name)
+    throw invalid(`node(s) already exist for a cluster with the name "${name}"`)
   const masters = config.nodes.filter(({ isMaster }) => isMaster).length
   const wanted = {
     installer: 'kind',
@@ -42,7 +54,8 @@ export function* create(call: InstallerCall): Task<void> {
   for (const [index, { name: machine }] of host.nodes().entries()) {
     const { labels = {}, ports = [] } = config.nodes[index] ?? {}
     if (Object.keys(labels).length > 0) yield* patchNode(host, machine, { metadata: { labels } })
-    for (const mapping of ports) perform(host, { type: 'mapPort', machine, ...mapping })
+    for (const { hostPort, port } of ports)
+      perform(host, { type: 'mapPort', machine, hostPort, port })
   }
   yield* log(call, `Set kubectl context to "kind-${name}"`)
   yield* log(

@@ -26,6 +26,12 @@ import { formatTable } from './table'
 
 const startFlags = defineFlags({ bool: 'ha', int: 'n|nodes', strings: 'addons' })
 const haMasters = 3
+/** The warnings of minikube's `updateExistingConfigFromFlags`, by flag. */
+const fixedFlags = {
+  nodes:
+    "You cannot change the number of nodes for an existing minikube cluster. Please use 'minikube node add' to add nodes to an existing cluster.",
+  ha: "Changing the HA (multi-control plane) mode of an existing minikube cluster is not currently supported. Please first delete the cluster and use 'minikube start --ha' to create new one.",
+}
 /** minikube's `ExGuestNotRunning` and `ExGuestNotFound`. */
 const exitCodes = { notRunning: 83, notFound: 85 }
 const startAdvice = 'To start a cluster, run: "minikube start"'
@@ -66,7 +72,7 @@ export function* start(call: MinikubeCall): Task<void> {
     args.filter((arg) => !unknown.includes(arg.replace(/=.*/s, ''))),
   )
   if (error) throw new CliFailure(error.message)
-  const wanted = wantedCluster(call, flags)
+  const wanted = yield* wantedCluster(call, flags)
   requireCluster(call, wanted, formatCommandLine(['minikube', ...process.args.slice(1)]))
   yield* reportUnsimulated(process, ignoredStartFlags(args))
   yield* process.print(
@@ -83,12 +89,18 @@ export function* start(call: MinikubeCall): Task<void> {
   )
 }
 
-/** An existing profile keeps its nodes, unless a flag asks for others. */
-function wantedCluster(call: MinikubeCall, flags: Flags): WantedCluster {
-  const { host, profile: name } = call
-  const masters = flags.is('ha') ? haMasters : exists(call) ? host.spec.masters : 1
+/** A profile that has been started before keeps its nodes. Any other takes them from the flags. */
+function* wantedCluster(call: MinikubeCall, flags: Flags): Task<WantedCluster> {
+  const { host, process, profile: name } = call
+  if (!/^[a-z\d][a-z\d-]*$/i.test(name))
+    throw new CliFailure(`'${name}' is not a valid cluster name. Use letters, digits and "-".`)
+  const isFixed = exists(call) && host.state.isCreated
+  for (const [flag, warning] of Object.entries(fixedFlags))
+    if (isFixed && flags.has(flag)) yield* process.errors.write(`! ${warning}\n`)
+  const masters = flags.is('ha') && !isFixed ? haMasters : exists(call) ? host.spec.masters : 1
   const kept = exists(call) ? workerCount(host) : 0
-  const workers = flags.has('nodes') ? Math.max(0, flags.number('nodes') - masters) : kept
+  const workers =
+    flags.has('nodes') && !isFixed ? Math.max(0, flags.number('nodes') - masters) : kept
   return { installer: 'minikube', name, masters, workers }
 }
 
