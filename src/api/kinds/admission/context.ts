@@ -63,6 +63,7 @@ export interface AdmissionContext {
     review: object,
     timeoutSeconds: number,
   ): Waiting<WebhookResponse>
+  sleep(durationMs: number): Waiting<void>
   /** Runs steps concurrently, and returns their results in the order in which they finish. */
   inParallel<T>(steps: readonly Waiting<T>[]): Waiting<readonly T[]>
 }

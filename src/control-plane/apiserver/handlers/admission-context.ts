@@ -19,6 +19,7 @@ import {
 import { checkEscalation } from '../../../api/rbac/escalation'
 import type { RequestTrace } from '../../../api/request-trace'
 import { type Task, wait } from '../../../sim/task'
+import { millis } from '../../../sim/time'
 import type { OrderedObjects } from '../cache/ordered-objects'
 import { postToWebhook } from '../outbound/post-to-webhook'
 import { resourceOfKind, type ServedResource } from '../resources'
@@ -47,7 +48,7 @@ export class RequestAdmission implements AdmissionContext {
   readonly #create: LoopbackCreate
   readonly trace: RequestTrace | undefined
   readonly warnings: string[] = []
-  hasCalledWebhook = false
+  hasWaited = false
 
   constructor(backend: Backend, request: ResourceRequest, create: LoopbackCreate) {
     this.#backend = backend
@@ -151,8 +152,13 @@ export class RequestAdmission implements AdmissionContext {
     review: object,
     timeoutSeconds: number,
   ): Waiting<WebhookResponse> {
-    this.hasCalledWebhook = true
+    this.hasWaited = true
     return postToWebhook(this.#backend, config, { review, timeoutSeconds })
+  }
+
+  *sleep(durationMs: number): Waiting<void> {
+    this.hasWaited = true
+    yield* wait(this.#backend.env.clock.sleep(millis(durationMs), 'admission.retry'))
   }
 
   *inParallel<T>(steps: readonly Waiting<T>[]): Waiting<readonly T[]> {

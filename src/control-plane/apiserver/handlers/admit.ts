@@ -42,7 +42,7 @@ export type SeenKeys = ReadonlyMap<string, KeyValue | undefined>
 /** The admitted object or the error to respond with, and the warnings for either response. */
 export type AdmissionResult = StepResult & {
   readonly warnings: readonly string[]
-  readonly hasCalledWebhook?: boolean
+  readonly hasWaited?: boolean
 }
 
 export function rejectionResponse(result: AdmissionResult & { readonly ok: false }): ApiResponse {
@@ -181,10 +181,10 @@ function* run(
   const result = isReady
     ? yield* admission as Task<StepResult>
     : forbid(attributes, 'not yet ready to handle request')
-  const { warnings, hasCalledWebhook } = context
+  const { warnings, hasWaited } = context
   return result.ok
-    ? { ok: true, object: result.object, warnings, hasCalledWebhook }
-    : { ok: false, status: result.status, warnings, hasCalledWebhook }
+    ? { ok: true, object: result.object, warnings, hasWaited }
+    : { ok: false, status: result.status, warnings, hasWaited }
 }
 
 function attributesOf(request: ResourceRequest, action: HandlerAttributes): AdmissionAttributes {

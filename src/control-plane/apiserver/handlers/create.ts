@@ -182,10 +182,10 @@ function bodyWithName({ object, body }: PendingCreate): unknown {
 
 /**
  * Whether an admission error may come from a stale cache, such as a missing namespace or service
- * account. A request that has reached a webhook is not admitted again.
+ * account. A request that has waited for a webhook or an account is not admitted again.
  */
 function mayBeCacheMiss(result: AdmissionResult): boolean {
-  if (result.ok || result.hasCalledWebhook) return false
+  if (result.ok || result.hasWaited) return false
   return result.status.code === 403 || result.status.code === 404
 }
 

@@ -11,13 +11,14 @@ import { mapField, mapItems, put } from '../../copy-on-write'
 import { randomSuffix } from '../../generate-name'
 import { MIRROR_POD_ANNOTATION } from '../../pod/annotations'
 import { type AdmissionAttributes, isCreateOf } from '../attributes'
-import type { AdmissionContext } from '../context'
-import { type AdmissionPlugin, forbid, mutated } from '../plugin'
+import type { AdmissionContext, Waiting } from '../context'
+import { type AdmissionPlugin, forbid, mutated, type Verdict } from '../plugin'
 
 const TOKEN_PATH = '/var/run/secrets/kubernetes.io/serviceaccount'
 const VOLUME_PREFIX = 'kube-api-access-'
 const tokenExpirationSeconds = 3607
 const fileMode = 0o644
+const defaultAccountAttempts = 10
 
 /**
  * Sets a pod's account name, mounts the account's token into every container, and copies its image
@@ -32,13 +33,28 @@ export const serviceAccount: AdmissionPlugin = {
     if (pod.metadata.annotations?.[MIRROR_POD_ANNOTATION] !== undefined) return undefined
     const account = accountOf(attributes, context)
     if (account) return mutated(withServiceAccount(pod, account, context))
-    const name = accountNameOf(pod)
-    const cause = `serviceaccount "${name}" not found`
-    return forbid(
-      attributes,
-      `error looking up service account ${attributes.namespace}/${name}: ${cause}`,
-    )
+    return awaitAccount(attributes, context)
   },
+}
+
+/** A controller creates a new namespace's default account, so `getServiceAccount` retries that one. */
+function* awaitAccount(
+  attributes: AdmissionAttributes,
+  context: AdmissionContext,
+): Waiting<Verdict> {
+  const pod = attributes.object as Pod
+  const name = accountNameOf(pod)
+  const intervalMs = name === 'default' ? 100 + context.randomInt(100) : 0
+  for (let attempt = 0; intervalMs > 0 && attempt < defaultAccountAttempts; attempt++) {
+    yield* attempt === 0 ? context.refresh() : context.sleep(intervalMs)
+    const account = accountOf(attributes, context)
+    if (account) return mutated(withServiceAccount(pod, account, context))
+  }
+  const cause = `serviceaccount "${name}" not found`
+  return forbid(
+    attributes,
+    `error looking up service account ${attributes.namespace}/${name}: ${cause}`,
+  )
 }
 
 const accountNameOf = ({ spec }: Pod): string =>
