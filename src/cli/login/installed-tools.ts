@@ -26,6 +26,12 @@ const serverTools = `apt apt-cache apt-get apt-mark dpkg gpg ip ip6tables ip6tab
   iptables iptables-save ipvsadm lsblk nft poweroff reboot shutdown systemctl`
 const kernelTools = 'lsmod modprobe rmmod sysctl'
 
+/** Whether Nodes are installed with this program. If it is missing, a real machine lacks it too. */
+export const isMachineTool = (name: string): boolean =>
+  [...`${serverTools} containerd crictl`.split(/\s+/), ...kubernetesPackages].includes(
+    name.replace(/^\/usr\/bin\//, ''),
+  )
+
 const newTool = (name: string): RegularFile => newProgram(`gnu/${machineProgramPrefix}${name}`)
 
 /** The name of the program in a package's executable, such as `kubeadm@v1.36.3`. */

@@ -5,6 +5,7 @@ import { machineProgramPrefix } from '../../userland/shell/execute'
 import type { ListedProcess } from '../../userland/shell/listed-process'
 import type { Program } from '../../userland/shell/process'
 import { HostComputer, type HostOptions, type UserTools } from './host-computer'
+import { isMachineTool } from './installed-tools'
 import { administrationPrograms } from './programs'
 import type { MachineIpv6Config } from './programs/ip'
 import { systemProcesses } from './system-processes'
@@ -43,6 +44,10 @@ class MachineComputer extends HostComputer {
     this.#env = env
   }
 
+  override noteMissingProgram(name: string): void {
+    if (!isMachineTool(name)) super.noteMissingProgram(name)
+  }
+
   systemProcesses(wakesContainers: boolean): readonly ListedProcess[] {
     return systemProcesses(this, this.#env, wakesContainers)
   }
@@ -59,6 +64,7 @@ export function machineComputer(
 ): HostComputer {
   return new MachineComputer(env, {
     ...tools,
+    adviceForMissing: (name) => (isMachineTool(name) ? undefined : tools.adviceForMissing?.(name)),
     hostname: env.self.machine,
     network: options.network(env),
     programs: { ...tools.programs, ...machinePrograms(env, options) },

@@ -1,7 +1,9 @@
 // The unit files that a machine is installed with.
+
 import { type UnitFile, vendorDirectory, wantsDirectory } from '../../cli/login/unit-files'
 import type { ProcessEnv, ProcessFactory } from '../../sim/process'
 import type { FileList } from '../../userland/files/build'
+import type { UserFiles } from '../../userland/files/file-system'
 import { newLink } from '../../userland/files/node'
 
 export interface Unit {
@@ -22,6 +24,8 @@ export interface Unit {
   readonly command?: string
   /** A drop-in that supplies the flags in `command`. Undefined if `factory` ignores its `args`. */
   readonly dropIn?: UnitFile
+  /** Returns why systemd can't execute the program at `path`. Undefined if it can. */
+  execError?(files: UserFiles, path: string): string | undefined
 }
 
 export const restartSeconds = 10

@@ -8,6 +8,8 @@ import { installerOf } from '../../lab/spec/installers'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { type CommandOptions, configurationPath, kubeletCommand } from '../../node/kubelet/command'
 import { runtimeKinds } from '../../node/runtime/runtime-kind'
+import { errorText } from '../../userland/files/errno'
+import type { UserFiles } from '../../userland/files/file-system'
 import { machineFilesIfUsed } from '../../userland/files/machine-files'
 import { root } from '../../userland/files/user'
 import { type InstalledNode, kubeadmFlags, kubeletFiles } from '../control-plane/node-files'
@@ -15,8 +17,6 @@ import type { Unit } from './installed-units'
 import { parseCommandLine } from './kubelet-flags'
 
 const executable = '/usr/bin/kubelet'
-/** systemd's exit status for an executable that it can't run. */
-const execFailed = 203
 
 const kubeconfigFlags = `--bootstrap-kubeconfig=${bootstrapKubeconfigPath} --kubeconfig=${kubeletKubeconfigPath}`
 const configFlags = `--config=${configurationPath}`
@@ -38,6 +38,14 @@ ExecStart=${executable} $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_K
 
 const controlPlaneTaint = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }
 
+const resolve = (path: string) => (path.includes('/') ? path : `/usr/bin/${path}`)
+
+function execError(files: UserFiles, path: string): string | undefined {
+  const binary = files.read(resolve(path))
+  if (!binary.ok) return errorText(binary.error).replace(/^.*: /, '')
+  return versionOfBinary('kubelet', binary.value) ? undefined : 'Exec format error'
+}
+
 export function kubeletUnit(
   spec: ClusterSpec,
   node: InstalledNode,
@@ -49,13 +57,11 @@ export function kubeletUnit(
     command:
       `${executable} ${kubeconfigFlags} ${configFlags} ${kubeadmFlags(spec, node)}`.trimEnd(),
     dropIn,
+    execError,
     factory: (env, [path = '', ...args]) => {
       const files = machineFilesIfUsed(env)?.for(root)
-      const binary = files?.read(path.includes('/') ? path : `/usr/bin/${path}`)
-      const version = binary
-        ? binary.ok && versionOfBinary('kubelet', binary.value)
-        : initialVersion
-      if (!version) return { start: () => env.exit(execFailed) }
+      const binary = files?.read(resolve(path))
+      const version = (binary?.ok && versionOfBinary('kubelet', binary.value)) || initialVersion
       const isControlPlane = files?.exists('/etc/kubernetes/manifests/kube-apiserver.yaml')
       const isTainted = isControlPlane && (installerOf(spec)?.taintsMasters(spec) ?? true)
       const taints = isTainted ? [controlPlaneTaint] : []

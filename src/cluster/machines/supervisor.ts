@@ -47,6 +47,9 @@ interface UnitRecord {
   isStopped: boolean
 }
 
+/** systemd's exit status for an executable that it can't run. */
+const execFailed = 203
+
 /** A machine's systemd. It starts the enabled units at boot, and restarts each unit that exits. */
 export function supervisor(units: readonly Unit[]): ProcessFactory {
   return (env) => new Supervisor(env, units)
@@ -185,8 +188,21 @@ class Supervisor implements Process, Systemd {
     record.since = clock.wall()
     this.#log(record, `Started ${unit.name}.service - ${unit.description ?? unit.name}.`)
     const onNote = this.#journalListener(record)
-    onNote('unit.started', `Started ${unit.name}`)
-    record.process = host.start(unit.name, (env) => unit.factory(env, args), onNote)
+    const error = files && unit.execError?.(files, args[0] ?? '')
+    if (error) {
+      const text = `${unit.name}.service: Failed at step EXEC spawning ${args[0]}: ${error}`
+      const { name } = unit
+      this.journal.add({
+        at: record.since,
+        unit: name,
+        pid: record.pid,
+        identifier: `(${name})`,
+        text,
+      })
+    } else onNote('unit.started', `Started ${unit.name}`)
+    const factory: ProcessFactory = (env) =>
+      error ? { start: () => env.exit(execFailed) } : unit.factory(env, args)
+    record.process = host.start(unit.name, factory, onNote)
     record.process.exited.onDone((code) => this.#onExit(record, code))
   }
 
