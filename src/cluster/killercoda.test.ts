@@ -9,6 +9,14 @@ const { type } = workstationAt(c)
 
 beforeAll(() => c.boot())
 
+it("has Killercoda's device, pod addresses and memory", () => {
+  expect(type('ip -4 addr show enp1s0').stdout).toContain('inet 172.30.1.2/24')
+  expect(type('ssh node01 ip route').stdout).toMatch(/^default via \S+ dev enp1s0 /)
+  expect(type('kubectl get pods -A -l k8s-app=kube-dns -o wide').stdout).toContain(' 192.168.')
+  const memory = type('kubectl get nodes -o jsonpath={..capacity.memory}').stdout
+  expect(memory).toMatch(/^(2Gi|2097152Ki) \1$/)
+})
+
 it('admits a pod right after its namespace was created', () => {
   const create = 'kubectl create namespace team-$n; kubectl run site --image=nginx -n team-$n'
   expect(type(`for n in $(seq 12); do ${create}; done`).stderr).toBe('')

@@ -49,7 +49,7 @@ export function loginOptions(
   }
   const [, podRange6] = podNetworksOf(spec).split(',')
   return {
-    network: machineNetwork,
+    network: (env) => Object.assign(machineNetwork(env), { device: spec.networkDevice }),
     podRange: podNetworkOf(spec),
     ...(podRange6 ? { ipv6: { podRange: podRange6, addressOf: ipv6OfMachine } } : {}),
     gateway: spec.firstNodeIp?.replace(/\d+$/, '1') ?? routerIp,

@@ -1,5 +1,5 @@
 // What a cluster with an installer's names and addresses can't have.
-import type { ClusterSpec } from './spec'
+import { type ClusterSpec, defaultSpec } from './spec'
 
 /** With this many nodes, the addresses after any valid `firstNodeIp` stay in its network. */
 export const installerNodesMax = 100
@@ -17,6 +17,7 @@ export function installerConflict(spec: ClusterSpec): string | undefined {
 
 /** Returns the same cluster with Kubarium's own names, addresses and load balancer. */
 export function withoutInstaller(spec: ClusterSpec): ClusterSpec {
-  const { installer, clusterName, firstNodeIp, directApi, localStorage, ...rest } = spec
-  return rest
+  const { installer, clusterName, firstNodeIp, networkDevice, directApi, localStorage, ...rest } =
+    spec
+  return installer === 'killercoda' ? { ...rest, podCidr: defaultSpec.podCidr } : rest
 }

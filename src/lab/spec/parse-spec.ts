@@ -133,6 +133,7 @@ const checks: Checks & { readonly [field in Exclude<keyof ClusterSpec, 'nodes'>]
   installer: optional(oneOf(...installerNames)),
   clusterName: optional(clusterName),
   firstNodeIp: optional(nodeIp),
+  networkDevice: optional(oneOf('enp1s0')),
   directApi: optional(boolean),
   localStorage: optional(fields({ className: label, provisioner: oneOf(...localProvisioners) })),
   etcdSnapshotCount: integerBetween(1, 1_000_000),

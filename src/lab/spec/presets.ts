@@ -45,6 +45,20 @@ export function managedBy(managed: ManagedName): Partial<ClusterSpec> {
 /** What the clusters of courses have in common: one master, and no zones or add-ons. */
 const courseCluster = { ...withoutAddOns, masters: 1, workers: 0, zones: [], directApi: true }
 
+const killercoda: Partial<ClusterSpec> = {
+  ...courseCluster,
+  installer: 'killercoda',
+  firstNodeIp: '172.30.1.2',
+  networkDevice: 'enp1s0',
+  // Killercoda has 192.168.0.0/16, in whose first /24 the lab has its own servers.
+  podCidr: '192.168.128.0/17',
+  exam: true,
+  workers: 1,
+  masterMemory: '2Gi',
+  workerMemory: '2Gi',
+  localStorage: { className: 'local-path', provisioner: 'rancher.io/local-path' },
+}
+
 /** The presets, by topic. A new page starts with the first preset. No preset sets the seed. */
 export const presetGroups: readonly PresetGroup[] = [
   {
@@ -135,14 +149,13 @@ export const presetGroups: readonly PresetGroup[] = [
         id: 'killercoda',
         title: 'Like Killercoda',
         about: 'You are root on controlplane, as its scenarios expect.',
-        spec: {
-          ...courseCluster,
-          installer: 'killercoda',
-          firstNodeIp: '172.30.1.2',
-          exam: true,
-          workers: 1,
-          localStorage: { className: 'local-path', provisioner: 'rancher.io/local-path' },
-        },
+        spec: killercoda,
+      },
+      {
+        id: 'killercoda-4gb',
+        title: 'Like Killercoda, 4 GB',
+        about: 'Its larger machine, without a worker.',
+        spec: { ...killercoda, workers: 0, masterMemory: '4Gi' },
       },
     ],
   },

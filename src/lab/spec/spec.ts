@@ -145,6 +145,8 @@ export interface ClusterSpec {
   readonly clusterName?: string
   /** The first master's address, which the other nodes follow. Undefined for the lab's own network. */
   readonly firstNodeIp?: string
+  /** The name of the nodes' network device. Undefined for `eth0`. */
+  readonly networkDevice?: 'enp1s0'
   /** Whether clients connect directly to a single master, without an API load balancer. */
   readonly directApi?: boolean
   /** The provisioner of a default class whose volumes are folders on one node. Undefined for none. */

@@ -65,7 +65,7 @@ export function readScenario(source: WorkshopFiles, scenario: string): Workshop 
   return {
     ...source,
     title: stringOf(index.title) || baseName(scenario) || source.name,
-    preset: 'killercoda',
+    preset: /1node-4GB/i.test(image) ? 'killercoda-4gb' : 'killercoda',
     workers: twoNodeImage.test(image) ? 1 : 0,
     pages,
     scenario,

@@ -3,6 +3,7 @@ import { ipvsRules, type KernelNetwork, kernelNetwork } from '../../../node/netw
 import { programs } from '../../../node/runtime/programs'
 import type { ProcessEnv } from '../../../sim/process'
 import { formatIpv4, parseCidr } from '../../../std/ipv4'
+import { defaultDevice } from '../../../userland/net/network'
 import type { Program } from '../../../userland/shell/process'
 
 /** The number of addresses in a node's pod CIDR, assuming the default mask size of /24. */
@@ -18,13 +19,14 @@ const ipvsDevice = 'kube-ipvs0'
  */
 export function ip(env: ProcessEnv, { podRange, gateway, ipv6 }: RouteOptions): Program {
   return function* (process) {
+    const { device = defaultDevice } = process.computer.network
     const [object = '', verb = 'show', destination = ''] = process.args
       .slice(1)
       .filter((word) => !word.startsWith('-'))
     if (addressPattern.test(object) || linkPattern.test(object)) {
       const requestedDevice = process.args
         .slice(2)
-        .find((word) => /^(lo|eth0|kube-ipvs0)$/.test(word))
+        .find((word) => ['lo', device, ipvsDevice].includes(word))
       const rules = ipvsRules(kernelNetwork(env.host))
       if (requestedDevice === ipvsDevice && !rules) {
         yield* process.errors.write(`Device "${ipvsDevice}" does not exist.\n`)
@@ -46,8 +48,8 @@ export function ip(env: ProcessEnv, { podRange, gateway, ipv6 }: RouteOptions): 
     if (ipv6 && (process.args.includes('-6') || destination.includes(':'))) {
       yield* process.print(
         verb === 'get'
-          ? formatIpv6RouteGet(routes, ipv6, ownIp, destination)
-          : formatIpv6Routes(routes, ipv6, ownIp),
+          ? formatIpv6RouteGet(routes, { ...ipv6, device }, ownIp, destination)
+          : formatIpv6Routes(routes, { ...ipv6, device }, ownIp),
       )
       return 0
     }
@@ -60,12 +62,12 @@ export function ip(env: ProcessEnv, { podRange, gateway, ipv6 }: RouteOptions): 
         machine === ownIp
           ? 'dev cni0'
           : isOnLink
-            ? 'dev eth0'
-            : `via ${machine ?? gateway} dev eth0`
+            ? `dev ${device}`
+            : `via ${machine ?? gateway} dev ${device}`
       yield* process.print(`${destination} ${nextHop} src ${ownIp} uid 0 \n    cache \n`)
       return 0
     }
-    const lines = [`default via ${gateway} dev eth0 proto static \n`]
+    const lines = [`default via ${gateway} dev ${device} proto static \n`]
     const { first, size } = parseCidr(podRange) ?? { first: 0, size: 0 }
     for (let at = first; at < first + size; at += nodeCidrSize) {
       const machine = routes.machineOf(formatIpv4(at + 1))
@@ -73,35 +75,36 @@ export function ip(env: ProcessEnv, { podRange, gateway, ipv6 }: RouteOptions): 
       if (machine === ownIp) {
         const bridge = formatIpv4(at + 1)
         lines.push(`${range} dev cni0 proto kernel scope link src ${bridge} \n`)
-      } else if (machine !== undefined) lines.push(`${range} via ${machine} dev eth0 \n`)
+      } else if (machine !== undefined) lines.push(`${range} via ${machine} dev ${device} \n`)
     }
-    lines.push(`${localSubnet} dev eth0 proto kernel scope link src ${ownIp} \n`)
+    lines.push(`${localSubnet} dev ${device} proto kernel scope link src ${ownIp} \n`)
     yield* process.print(lines.join(''))
     return 0
   }
 }
 
 type Routes = KernelNetwork['routes']
+type Ipv6Device = MachineIpv6Config & { readonly device: string }
 const metric = 'metric 1024 pref medium'
 
 /** Formats the output of `ip -6 route get`. */
 function formatIpv6RouteGet(
   routes: Routes,
-  { addressOf }: MachineIpv6Config,
+  { addressOf, device }: Ipv6Device,
   ownIp: string,
   destination: string,
 ): string {
   const machine = routes.machineOf(destination)
   const nodeIp = addressOf(ownIp)
   const via = machine && addressOf(machine)
-  const nextHop = via === nodeIp ? 'dev cni0' : via ? `via ${via} dev eth0` : 'dev eth0'
+  const nextHop = via === nodeIp ? 'dev cni0' : via ? `via ${via} dev ${device}` : `dev ${device}`
   return `${destination} from :: ${nextHop} src ${nodeIp} ${metric}\n`
 }
 
 /** Formats the output of `ip -6 route`. Each node has a /64 of the cluster's pod CIDR. */
 function formatIpv6Routes(
   routes: Routes,
-  { addressOf, podRange }: MachineIpv6Config,
+  { addressOf, podRange, device }: Ipv6Device,
   ownIp: string,
 ): string {
   const podCidr = parseRange(podRange)
@@ -112,11 +115,11 @@ function formatIpv6Routes(
     const machine = routes.machineOf(range)
     if (machine === undefined) continue
     const nextHop =
-      machine === ownIp ? 'dev cni0 proto kernel' : `via ${addressOf(machine)} dev eth0`
+      machine === ownIp ? 'dev cni0 proto kernel' : `via ${addressOf(machine)} dev ${device}`
     lines.push(`${range}/64 ${nextHop} ${metric}\n`)
   }
   const localSubnet = addressOf(ownIp).replace(/[\da-f]+$/, '')
-  return `${lines.join('')}${localSubnet}/64 dev eth0 proto kernel metric 256 pref medium\n`
+  return `${lines.join('')}${localSubnet}/64 dev ${device} proto kernel metric 256 pref medium\n`
 }
 
 const briefText = (addresses: readonly string[]): string =>
