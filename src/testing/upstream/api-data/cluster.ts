@@ -1,4 +1,5 @@
 // Reads discovery and the bootstrap objects from a real API server.
+import type { PolicyRule } from '../../../api/generated/rbac-v1'
 import type { ApiGroup, ApiResource } from '../../../api/machinery/discovery'
 import type { KubeObject } from '../../../api/object'
 
@@ -32,6 +33,18 @@ const systemManager =
 const assignedField =
   /^(uid|resourceVersion|generation|creationTimestamp|managedFields|lastTransitionTime)$/
 
+/** What OpenShift's fork adds to the default roles. Its binaries report the same version. */
+const forkName = /openshift|service-ca-cert-publisher/
+const isForkRule = (role: string, { resources = [] }: PolicyRule) =>
+  resources.includes('endpointslices/restricted') ||
+  (role.endsWith(':selinux-warning-controller') && resources.includes('configmaps'))
+
+function withoutForkAdditions(object: KubeObject & { rules?: PolicyRule[] }): KubeObject[] {
+  const { name } = object.metadata
+  const rules = object.rules?.filter((rule) => !isForkRule(name, rule))
+  return forkName.test(name) ? [] : [{ ...object, ...(rules && { rules }) }]
+}
+
 export async function readCluster(get: Get) {
   const objects: KubeObject[] = []
   for (const [path, isDefault] of Object.entries(collections)) {
@@ -45,7 +58,10 @@ export async function readCluster(get: Get) {
     }
   }
   const apiServices = objects.filter(({ kind }) => kind === 'APIService')
-  return { objects, groups: await readGroups(get, apiServices) }
+  return {
+    objects: objects.flatMap(withoutForkAdditions),
+    groups: await readGroups(get, apiServices),
+  }
 }
 
 /** Describes how an object alters the cluster's defaults. Undefined if it doesn't. */

@@ -83,6 +83,15 @@ it("leaves out a cluster's own objects, groups and UIDs", async () => {
   expect(files['discovery.json']).toContain('{"name":"pods","subresources":[\n{"name":"log"}]}')
 })
 
+it("leaves out the roles and rules of OpenShift's fork", async () => {
+  const name = 'system:controller:service-ca-cert-publisher'
+  const files = await generate({ get: cluster([{ name, labels }]) })
+  const committed = fs.readFileSync(path.join(dataDirectory, 'bootstrap.json'), 'utf8')
+  for (const text of [files['bootstrap.json'], committed]) {
+    expect(text).not.toMatch(/service-ca-cert|endpointslices\/restricted|selinux-conflicts/)
+  }
+})
+
 it.each([
   ['needs a Kubernetes checkout', { source: import.meta.dirname }],
   ['the checkout is 1.2, but Kubarium', { source }],
