@@ -42,7 +42,7 @@ const resolve = (path: string) => (path.includes('/') ? path : `/usr/bin/${path}
 
 function execError(files: UserFiles, path: string): string | undefined {
   const binary = files.read(resolve(path))
-  if (!binary.ok) return errorText(binary.error).replace(/^.*: /, '')
+  if (!binary.ok) return errorText(binary.error)
   return versionOfBinary('kubelet', binary.value) ? undefined : 'Exec format error'
 }
 
