@@ -55,13 +55,17 @@ export function podProgramsOf(
     'quay.io/metallb/controller': {
       path: '/controller',
       logsNotes: true,
-      start: () => extras().metallbController(apiServer),
+      start: (context) => extras().metallbController(apiServer, context),
     },
     'quay.io/metallb/speaker': {
       path: '/speaker',
       logsNotes: true,
-      start: () =>
-        extras().metallbSpeaker(apiServer, { router: outsideName(spec), routes: publicAddresses }),
+      start: (context) =>
+        extras().metallbSpeaker(apiServer, {
+          router: outsideName(spec),
+          routes: publicAddresses,
+          context,
+        }),
     },
     'registry.k8s.io/ingress-nginx/controller': {
       path: '/nginx-ingress-controller',

@@ -1,13 +1,14 @@
 import type { ConfigMap, Service } from '../../../api/generated/core-v1'
 import { ignoredOptions } from '../../../api/machinery/not-simulated'
 import { keyOf } from '../../../api/object'
-import { CONFIGMAPS, SERVICES } from '../../../api/resources'
+import { CONFIGMAPS, SECRETS, SERVICES } from '../../../api/resources'
 import { ApiClient } from '../../../client/api-client'
 import { EventRecorder } from '../../../client/event-recorder'
 import { InformerSet } from '../../../client/informer'
 import type { Reflector } from '../../../client/reflector'
 import { ignoreNotFound } from '../../../client/result'
 import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
+import type { PodProgramContext } from '../../../node/runtime/pod-program'
 import { recordComponentGap } from '../../../sim/notices'
 import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
@@ -17,16 +18,16 @@ import { reportUnsimulatedAnnotations } from '../unsimulated-annotations'
 import { metallbAccount } from './account'
 import { type Assignment, allocate, formatIps, metallbAnnotations } from './allocator'
 import { log, logStart } from './log'
-import { type Pool, parseConfig, poolConfigMap } from './pool'
-
-const poolAnnotation = 'metallb.io/ip-allocated-from-pool'
+import { type Config, type Pool, parseConfig, parsePools, poolConfigMap } from './pool'
+import { IPADDRESSPOOLS, poolAnnotation, usesResources } from './resources'
+import { serveProbes, serveWebhook } from './servers'
 
 /**
  * MetalLB's controller. It assigns addresses from its pools to Services of type LoadBalancer, in
  * clusters without a cloud provider.
  */
-export function metallbController(server: string): ProcessFactory {
-  return (env) => new MetallbController(env, server)
+export function metallbController(server: string, context: PodProgramContext): ProcessFactory {
+  return (env) => new MetallbController(env, server, context)
 }
 
 class MetallbController implements Process {
@@ -35,7 +36,7 @@ class MetallbController implements Process {
   readonly #recorder: EventRecorder
   readonly #informers: InformerSet
   readonly #services: Reflector<Service>
-  readonly #config: Reflector<ConfigMap>
+  readonly #context: PodProgramContext
   readonly #queue: WorkQueue
   /**
    * The addresses assigned to each Service, by `namespace/name`. Includes assignments that the
@@ -44,19 +45,15 @@ class MetallbController implements Process {
   readonly #assigned = new Map<string, Assignment>()
   #pools: readonly Pool[] = []
 
-  constructor(env: ProcessEnv, server: string) {
+  constructor(env: ProcessEnv, server: string, context: PodProgramContext) {
     this.#env = env
+    this.#context = context
     const identity = metallbAccount('controller')
     this.#client = new ApiClient(env, { server, identity, userAgent: 'metallb-controller' })
     this.#recorder = new EventRecorder(env, this.#client, 'metallb-controller')
     this.#queue = new WorkQueue(env)
     this.#informers = new InformerSet(env, this.#client)
     this.#services = this.#informers.for<Service>(SERVICES).store
-    const where = {
-      namespace: poolConfigMap.namespace,
-      fieldSelector: `metadata.name=${poolConfigMap.name}`,
-    }
-    this.#config = this.#informers.for<ConfigMap>(CONFIGMAPS, where).store
   }
 
   start(): void {
@@ -74,18 +71,31 @@ class MetallbController implements Process {
       onUpdate: enqueue,
       onDelete: (service) => this.#assign({ service, ips: [] }),
     })
-    const load = (config: ConfigMap) => this.#loadConfig(config)
-    this.#config.addHandler({ onAdd: load, onUpdate: load })
+    serveProbes(this.#env, this.#context)
+    this.#watchPools()
     reportUnsimulatedAnnotations(this.#services, this.#recorder, metallbAnnotations)
     this.#informers.start()
     this.#env.spawn(this.#work())
   }
 
+  #watchPools(): void {
+    const { namespace, name } = poolConfigMap
+    if (usesResources(this.#context)) {
+      serveWebhook(this.#env, this.#context)
+      const { store } = this.#informers.for(IPADDRESSPOOLS, { namespace })
+      const load = () => this.#loadConfig(parsePools(store.values()))
+      store.addHandler({ onAdd: load, onUpdate: load, onDelete: load })
+      return
+    }
+    const where = { namespace, fieldSelector: `metadata.name=${name}` }
+    const load = ({ data }: ConfigMap) => this.#loadConfig(parseConfig(data?.config ?? ''))
+    this.#informers.for(CONFIGMAPS, where).store.addHandler({ onAdd: load, onUpdate: load })
+  }
+
   /** Loads the pools. If the configuration is invalid, the last valid one stays in effect. */
-  #loadConfig({ data }: ConfigMap): void {
+  #loadConfig(config: Config | string): void {
     const report = (level: 'warn' | 'error', msg: string) =>
       log(this.#env, 'main.go:140', { level, msg, op: 'setConfig' })
-    const config = parseConfig(data?.config ?? '')
     if (typeof config === 'string') {
       report('error', config)
       return
@@ -115,6 +125,14 @@ class MetallbController implements Process {
 
   *#work(): Task<void> {
     yield* this.#informers.waitForCacheSync()
+    // The speakers' pods mount this Secret: `CreateMlSecret`.
+    const name = this.#context.container.env.METALLB_ML_SECRET_NAME
+    const metadata = { name: name ?? '', namespace: poolConfigMap.namespace }
+    if (name)
+      yield* this.#client.create(SECRETS, {
+        metadata,
+        stringData: { secretkey: this.#context.pod.uid },
+      })
     startWorkers(this.#env, this.#queue, 1, (key) => this.#sync(key))
   }
 

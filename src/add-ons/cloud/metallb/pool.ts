@@ -1,4 +1,5 @@
 // MetalLB's address pools, as its `config` package parses them.
+
 import {
   type AddressRange,
   addressAt,
@@ -7,6 +8,7 @@ import {
 } from '../../../api/machinery/address-range'
 import { type OptionSupport, unsimulatedOptions } from '../../../api/machinery/not-simulated'
 import { parseYaml } from '../../../std/yaml-text'
+import type { MetallbObject } from './resources'
 
 /**
  * The maximum number of addresses that a pool takes from one configured range, which is ample for
@@ -28,7 +30,7 @@ export interface Pool {
   readonly autoAssigns: boolean
 }
 
-interface Config {
+export interface Config {
   readonly pools: readonly Pool[]
   /** The fields that are set and have no effect. */
   readonly unsimulated: readonly string[]
@@ -44,7 +46,19 @@ const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? v
 export function parseConfig(text: string): Config | string {
   const parsed = parseYaml(text)
   if (!parsed.ok) return `could not parse config: ${parsed.error}`
-  const config = fieldsOf(parsed.value)
+  return loadPools(fieldsOf(parsed.value))
+}
+
+/** Like `parseConfig`, for IPAddressPool objects. */
+export function parsePools(objects: Iterable<MetallbObject>): Config | string {
+  const entries = [...objects].map(({ metadata: { name }, spec = {} }) => {
+    const { addresses, autoAssign, avoidBuggyIPs } = spec
+    return { name, addresses, 'auto-assign': autoAssign, 'avoid-buggy-ips': avoidBuggyIPs }
+  })
+  return loadPools({ 'address-pools': entries })
+}
+
+function loadPools(config: Fields): Config | string {
   const entries = listOf(config['address-pools']).map(fieldsOf)
   const pools: Pool[] = []
   for (const entry of entries) {

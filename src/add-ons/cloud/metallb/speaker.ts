@@ -7,6 +7,7 @@ import { ApiClient } from '../../../client/api-client'
 import { EventRecorder } from '../../../client/event-recorder'
 import { InformerSet } from '../../../client/informer'
 import type { Reflector } from '../../../client/reflector'
+import type { PodProgramContext } from '../../../node/runtime/pod-program'
 import type { Process, ProcessEnv, ProcessFactory } from '../../../sim/process'
 import { hash32 } from '../../../sim/random'
 import { type Task, wait } from '../../../sim/task'
@@ -17,6 +18,9 @@ import type { PublicRoutes } from '../provider/account'
 import { metallbAccount } from './account'
 import { log, logStart } from './log'
 import { Memberlist, memberlistPort, probeTimeout } from './memberlist'
+import { poolConfigMap } from './pool'
+import { L2ADVERTISEMENTS, type MetallbObject, poolAnnotation, usesResources } from './resources'
+import { serveProbes } from './servers'
 
 const serviceIndex = 'service'
 const excludeLabel = 'node.kubernetes.io/exclude-from-external-load-balancers'
@@ -27,6 +31,7 @@ interface Layer2Network {
   /** The machine through which traffic from outside arrives. */
   readonly router: string
   readonly routes: PublicRoutes
+  readonly context: PodProgramContext
 }
 
 /**
@@ -46,6 +51,8 @@ class MetallbSpeaker implements Process {
   readonly #services: Reflector<Service>
   readonly #nodes: Reflector<Node>
   readonly #slices: Reflector<EndpointSlice>
+  /** Undefined with a ConfigMap, whose pools are all announced. */
+  readonly #advertisements: Reflector<MetallbObject> | undefined
   /** The addresses that this node announces, by the Service's `namespace/name`. */
   readonly #announced = new Map<string, readonly string[]>()
   /** The nodes whose speakers this one might replace, by the Service's `namespace/name`. */
@@ -63,6 +70,9 @@ class MetallbSpeaker implements Process {
     this.#services = this.#informers.for<Service>(SERVICES).store
     this.#nodes = this.#informers.for<Node>(NODES).store
     this.#slices = this.#informers.for<EndpointSlice>(ENDPOINTSLICES).store
+    const { namespace } = poolConfigMap
+    if (usesResources(network.context))
+      this.#advertisements = this.#informers.for(L2ADVERTISEMENTS, { namespace }).store
   }
 
   start(): void {
@@ -79,6 +89,9 @@ class MetallbSpeaker implements Process {
       },
       onDelete: () => this.#syncAll(),
     })
+    const syncAll = () => this.#syncAll()
+    this.#advertisements?.addHandler({ onAdd: syncAll, onUpdate: syncAll, onDelete: syncAll })
+    serveProbes(this.#env, this.#network.context)
     this.#informers.start()
     this.#env.spawn(this.#run())
   }
@@ -109,7 +122,10 @@ class MetallbSpeaker implements Process {
     const service = this.#services.get(key)
     const addresses = service && wantsBalancer(service) ? addressesOf(service) : []
     const localNode = this.#env.self.machine
-    const ranked = service && addresses[0] ? this.#rank(service, addresses[0]) : []
+    const ranked =
+      service && addresses[0] && this.#isAdvertised(service)
+        ? this.#rank(service, addresses[0])
+        : []
     const position = ranked.indexOf(localNode)
     const elected = ranked.findIndex((node) => node === localNode || this.#members.isAlive(node))
     // A speaker needs the state of only those ahead of it, back to the nearest one that is alive.
@@ -138,6 +154,13 @@ class MetallbSpeaker implements Process {
     this.#recorder.event(service, 'Normal', 'nodeAssigned', message)
     const fields = { ips: addresses, msg: 'service has IP, announcing', protocol: 'layer2' }
     log(this.#env, 'main.go:420', { event: 'serviceAnnounced', ...fields })
+  }
+
+  #isAdvertised({ metadata }: Service): boolean {
+    const pool = metadata.annotations?.[poolAnnotation] ?? ''
+    const selects = ({ spec }: MetallbObject) =>
+      !spec?.ipAddressPools?.length || spec.ipAddressPools.includes(pool)
+    return !this.#advertisements || [...this.#advertisements.values()].some(selects)
   }
 
   /** Points the router to this node for its addresses, like a gratuitous ARP. It needs the link. */
