@@ -6,6 +6,7 @@ import { type Task, wait } from '../../sim/task'
 import { bytesOf } from '../../std/bytes'
 import { type Gap, ignoredGap } from '../../std/gap'
 import { isLfsPointer } from '../../std/git-lfs'
+import { parseGitHubUrl } from '../../std/github-url'
 import { defineFlags } from '../../std/pflag/flags'
 import { parseFlagSet } from '../../std/pflag/parse'
 import { parseTarArchive, type TarMember } from '../../std/tar-format'
@@ -23,8 +24,6 @@ const cloneFlags = defineFlags({
   int: 'depth',
   string: 'b|branch=HEAD filter',
 })
-const repositoryUrl =
-  /^(?:(?:https?|git|ssh):\/\/)?(?:git@|www\.)?github\.com[:/](.+?)(?:\.git)?\/?$/i
 const listedFilesMax = 3
 
 const fatal = (text: string) => new CliFailure(`fatal: ${text}`, 128)
@@ -63,7 +62,7 @@ function* clone(process: Process): Task<void> {
   const { flags, error } = parseFlagSet(cloneFlags, args)
   const [address, given, extra] = flags.operands
   if (error || !address || extra) throw new CliFailure(`usage: ${usage}`, 129)
-  const [name, ref] = [repositoryUrl.exec(address)?.[1], flags.text('branch')]
+  const [name, ref] = [parseGitHubUrl(address)?.path, flags.text('branch')]
   if (!name || !computer.download)
     throw missingSubcommand(
       `git clone ${address}`,

@@ -1,5 +1,6 @@
 // `git clone` is one download. Its URL names the repository, and the host responds with a tar archive
 // of the files. A member of type `other` stands for a file that the host left out.
+import { parseGitHubUrl } from '../../std/github-url'
 
 export interface CloneRequest {
   /** GitHub's `owner/name`. */
@@ -13,6 +14,7 @@ export const cloneUrl = ({ name, ref }: CloneRequest): string =>
 
 /** Undefined for the URL of any other download. */
 export function parseCloneUrl(url: string): CloneRequest | undefined {
-  const [, name, ref] = /^https:\/\/github\.com\/([\w-]+\/[\w.-]+)\.git#(\S+)$/.exec(url) ?? []
-  return name && ref && !/\/\.\.?\//.test(`${name}/${ref}/`) ? { name, ref } : undefined
+  const { name, fragment: ref = '' } = parseGitHubUrl(url) ?? {}
+  const isClone = name && /^\S+$/.test(ref) && url === cloneUrl({ name, ref })
+  return isClone && !/\/\.\.?\//.test(`/${ref}/`) ? { name, ref } : undefined
 }

@@ -1,11 +1,10 @@
 // Resolves the paths and URLs with which a workshop refers to its own files.
+import { parseGitHubUrl } from '../../std/github-url'
 import { joinPath } from '../../std/go-path'
 import { OpenError } from '../../transfer/app/limits'
-import { parentOf } from '../../transfer/app/paths'
+import { baseName, parentOf } from '../../transfer/app/paths'
 import type { WorkshopFiles } from './workshop'
 
-const ownFileUrl =
-  /^https:\/\/(?:github\.com\/[\w-]+\/([\w.-]+)\/(?:blob|raw|tree)|raw\.githubusercontent\.com\/[\w-]+\/([\w.-]+))\/(?:refs\/heads\/)?(?:main|master|HEAD)(\/.*)/
 /** What a site generator or GitHub adds to a link. */
 const pageEndings = ['', '.md', '/README.md', '/index.md', '/_index.md']
 
@@ -25,10 +24,16 @@ export function findFile({ files }: WorkshopFiles, path: string): string | undef
 export const isOwnRepository = ({ name }: WorkshopFiles, repository: string): boolean =>
   fold(name) === fold(repository)
 
+/** The path in a URL of the main branch of the workshop's own repository. Undefined for any other. */
+function ownPath(source: WorkshopFiles, url: string): string | undefined {
+  const { name, view = '', rest = '' } = parseGitHubUrl(url) ?? {}
+  const isOwn = name && /^(blob|raw|tree)$/.test(view) && isOwnRepository(source, baseName(name))
+  return isOwn ? /^(?:refs\/heads\/)?(?:main|master|HEAD)(\/.*)/.exec(`${rest}/`)?.[1] : undefined
+}
+
 /** Returns the file that a URL in the page `from` refers to. Undefined if the workshop lacks it. */
 export function resolveLink(source: WorkshopFiles, from: string, url: string): string | undefined {
-  const [, site, raw, ownPath] = ownFileUrl.exec(url) ?? []
-  const address = ownPath && isOwnRepository(source, site ?? raw ?? '') ? ownPath : url
+  const address = ownPath(source, url) ?? url
   if (/^([a-z][\w+.-]*:|\/\/)/i.test(address)) return undefined
   const path = percentDecoded(address.replace(/[?#].*/s, '')).replaceAll('\\', '/')
   if (path === '') return from

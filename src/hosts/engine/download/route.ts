@@ -1,6 +1,8 @@
 // Decides where a host fetches a URL: from a mirror, from an address that browsers may read, or not
 // at all. The page and the `kubarium` command share these rules.
+
 import type { DownloadFailure } from '../../../lab/host/download'
+import { parseGitHubUrl } from '../../../std/github-url'
 
 /** A `--mirror PREFIX=URL` flag. Neither part ends with a slash. */
 export interface DownloadMirror {
@@ -16,17 +18,16 @@ export interface DownloadRoute {
 
 const rawGitHub = 'https://raw.githubusercontent.com'
 
-/** URLs whose servers send no CORS headers, each with the address of the same file that has them. */
-const rewrites: readonly (readonly [RegExp, string])[] = [
-  [
+/** Some servers send no CORS headers. Returns the address of the same file that has them. */
+function readableUrl(href: string): string {
+  const { name, view, rest } = parseGitHubUrl(href) ?? {}
+  const isFile = name && rest && (view === 'blob' || view === 'raw') && !href.startsWith(rawGitHub)
+  if (isFile) return `${rawGitHub}/${name}/${rest}`
+  return href.replace(
     /^https:\/\/(?:www\.)?(?:k8s|kubernetes)\.io\/examples\//,
     `${rawGitHub}/kubernetes/website/main/content/en/examples/`,
-  ],
-  [
-    /^https:\/\/(?:www\.)?github\.com\/([^/]+\/[^/]+)\/(?:blob|raw)\/([^?]+).*/,
-    `${rawGitHub}/$1/$2`,
-  ],
-]
+  )
+}
 
 /** The names that RFC 2606 reserves for examples and tests. Only a mirror can serve them. */
 const reservedName = /\.(example|test|invalid|example\.(com|net|org))$/
@@ -79,7 +80,7 @@ export function routeDownload(
   url.protocol = 'https:'
   url.hash = ''
   const { href, hostname } = url
-  const readable = rewrites.reduce((from, [pattern, to]) => from.replace(pattern, to), href)
+  const readable = readableUrl(href)
   for (const candidate of [href, withOtherKubernetesHost(href), readable]) {
     const mirrored = mirroredUrl(candidate, mirrors)
     if (mirrored) return { url: mirrored, isMirrored: true }

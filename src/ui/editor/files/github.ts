@@ -1,15 +1,17 @@
 import type { Repository } from '../../../hosts/engine/download/github'
 import { routeDownload } from '../../../hosts/engine/download/route'
+import { parseGitHubUrl } from '../../../std/github-url'
 import { announcedMirrors } from '../../session/downloads/browser-fetch'
-
-const REPOSITORY_URL =
-  /^(?:https?:\/\/)?(?:www\.)?(github\.com\/([\w-]+\/[\w.-]+?)(?:\.git)?(?:\/tree\/([^?#\s]+)|\/archive\/([^?#\s]+)\.(?:zip|tar\.gz))?)\/?(?:[?#]\S*)?$/i
 
 /** Undefined unless the text is the URL of a repository, a folder, or an archive without a mirror. */
 export function parseRepositoryUrl(text: string): Repository | undefined {
-  const [, address, name, tree, archive] = REPOSITORY_URL.exec(text.trim()) ?? []
-  if (!name) return undefined
-  const url = `https://${address}`
+  const parsed = /\s|^\w*(@|(git|ssh):)/.test(text.trim()) ? undefined : parseGitHubUrl(text.trim())
+  if (!parsed?.name) return undefined
+  const { name, view, rest } = parsed
+  const tree = view === 'tree' ? rest : undefined
+  const archive = view === 'archive' ? /^(.+)\.(?:zip|tar\.gz)$/i.exec(rest)?.[1] : undefined
+  if (view && !tree && !archive) return undefined
+  const url = `https://github.com/${parsed.path}`
   const route = routeDownload(url, announcedMirrors())
   if ('reason' in route || (archive && route.isMirrored)) return undefined
   // Unlike `decodeURIComponent`, this accepts a stray percent sign.

@@ -1,3 +1,5 @@
+import { parseGitHubUrl } from '../../../std/github-url'
+
 /** Where the user is in a workshop. It is stored with the run, and the workshop's files beside the runs. */
 export interface WorkshopProgress {
   /** A hash of the workshop's files. */
@@ -26,10 +28,12 @@ export interface WorkshopProgress {
 }
 
 /** Equal for the spellings of a URL, and for the pages of one folder on GitHub. */
-export const canonicalUrl = (url: string): string =>
-  url
-    .replace(/^(https?:\/\/)?(www\.)?|(\.git)?\/?(#.*)?$/g, '')
-    .replace(/^(github\.com\/.*?)\/blob\/(.*)\/.*\.(md|markdown|mdx)$/i, '$1/tree/$2')
+export function canonicalUrl(url: string): string {
+  const { name, view, rest = '' } = parseGitHubUrl(url) ?? {}
+  const folder = view === 'blob' && /^(.*)\/.*\.(md|markdown|mdx)$/i.exec(rest)?.[1]
+  if (folder) return `github.com/${name}/tree/${folder}`
+  return url.replace(/^(https?:\/\/)?(www\.)?|(\.git)?\/?(#.*)?$/g, '')
+}
 
 /** Equal for all runs of one workshop, whichever version of its files they have. */
 export const workshopIdentity = ({
