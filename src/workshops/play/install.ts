@@ -30,8 +30,11 @@ export async function install(lab: LabChannel, workshop: Workshop): Promise<stri
   const [written] = await lab.command([
     { type: 'writeDirectory', path: directoryOf(workshop), files },
   ])
-  // The directory exists if a reload has interrupted an earlier attempt.
-  if (written?.ok === false && !written.error.endsWith('File exists')) return written.error
+  if (written?.ok === false) {
+    // If a reload has interrupted an earlier attempt, even the last file exists already.
+    const { code } = await runLine(lab, `test -e ${shellWord(workshop, files.at(-1)?.name ?? '')}`)
+    if (code !== 0) return written.error
+  }
   const scripts = files.filter(isScript)
   const commands = [
     ...(scripts.length > 0
