@@ -17,15 +17,24 @@ interface Settings {
   readonly language?: string | undefined
 }
 
-/** Reads one of `findScenarios`, or without one the folder's Markdown. Throws an `OpenError`. */
-export function readWorkshop(source: WorkshopFiles, scenario: string | undefined): Workshop {
+/**
+ * Reads one of `findScenarios`, or without one the folder's Markdown, or only its `page`.
+ * Throws an `OpenError`.
+ */
+export function readWorkshop(
+  source: WorkshopFiles,
+  scenario: string | undefined,
+  page?: string,
+): Workshop {
   const file = [scenario ?? '', '']
     .flatMap((directory) => ['yaml', 'yml'].map((end) => joinPath(directory, `kubarium.${end}`)))
     .map((path) => findFile(source, path))
     .find(Boolean)
   const { preset, pages, setup, language }: Settings = file ? readSettings(source, file) : {}
   const workshop =
-    scenario === undefined ? readCourse(source, pages) : readScenario(source, scenario)
+    scenario === undefined
+      ? readCourse(source, page ? [page] : pages)
+      : readScenario(source, scenario)
   const isOtherPreset = preset !== undefined && preset !== workshop.preset
   return { ...workshop, setup, language, ...(isOtherPreset && { preset, workers: undefined }) }
 }

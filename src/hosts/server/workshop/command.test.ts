@@ -43,6 +43,12 @@ describe('exits with 2 for', () => {
   it.each<[string, Files, string, string]>([
     ['a missing path', { 'a.md': '' }, 'b', "Can't read b. It doesn't exist."],
     ['another kind of file', { 'a.txt': '' }, 'a.txt', 'Name a folder'],
+    [
+      "the settings of a page's course",
+      { 'kubarium.yaml': 'setup: gone.sh', 'one/a.md': '' },
+      'one/a.md',
+      'setup is gone.sh',
+    ],
     ['a damaged archive', { 'a.zip': 'text' }, 'a.zip', "It's damaged"],
     ['invalid JSON', { 'index.json': '{"details": {},\n}' }, '.', 'on line 2'],
     ['an empty index', { 'index.json': '', 'a.md': '' }, '.', "isn't valid JSON"],

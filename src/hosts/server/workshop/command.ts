@@ -5,7 +5,6 @@ import { OpenError } from '../../../transfer/app/limits'
 import { checkWorkshop } from '../../../workshops/check/check-workshop'
 import { hasFailure, type WorkshopReport } from '../../../workshops/check/report'
 import { formatReport } from '../../../workshops/check/report-text'
-import { readCourse } from '../../../workshops/format/course'
 import { isMarkdown } from '../../../workshops/format/files'
 import { readWorkshop } from '../../../workshops/format/read-workshop'
 import { findScenarios } from '../../../workshops/format/scenario'
@@ -19,7 +18,7 @@ import { nodeDownloader } from '../download/node-downloader'
 import { printable, showProgress } from '../lesson-files'
 import { expandWildcards } from '../path-arguments'
 import { readError } from '../what-if/list-source'
-import { readPath } from './read-path'
+import { findCourseRoot, readPath } from './read-path'
 
 /** Returns the exit code. With `--json`, several workshops print an array. */
 export async function workshopCommand(args: readonly string[], cwd: string): Promise<number> {
@@ -64,11 +63,14 @@ export async function workshopCommand(args: readonly string[], cwd: string): Pro
 async function findWorkshops(given: string): Promise<readonly (() => Workshop)[]> {
   const source = await readPath(given)
   if (isMarkdown(given)) {
-    // One page is played alone, but with the files of its folder, if that can be read.
-    const folder = await Promise.resolve(path.dirname(given))
+    // One page is played alone, but with its course's files and settings, if they can be read.
+    const root = findCourseRoot(path.dirname(given))
+    const folder = await Promise.resolve(root ?? path.dirname(given))
       .then(readPath)
-      .catch(() => source)
-    return [() => readCourse(folder, [path.basename(given)])]
+      .catch((error) => (root ? Promise.reject(error) : source))
+    const page = path.relative(root ?? path.dirname(given), given).replaceAll(path.sep, '/')
+    const files = new Map([...folder.files, [page, source.files.get(path.basename(given))!]])
+    return [() => readWorkshop({ ...folder, files }, undefined, page)]
   }
   const scenarios = findScenarios(source)
   return (scenarios.length > 0 ? scenarios : [undefined]).map(

@@ -27,6 +27,14 @@ export function readPath(given: string): Promise<WorkshopFiles> {
   })
 }
 
+/** The nearest directory with a `kubarium.yaml`. Undefined if a repository's top comes first. */
+export function findCourseRoot(directory: string): string | undefined {
+  const has = (name: string) => fs.existsSync(path.join(directory, name))
+  if (has('kubarium.yaml') || has('kubarium.yml')) return directory
+  const parent = path.dirname(directory)
+  return has('.git') || parent === directory ? undefined : findCourseRoot(parent)
+}
+
 /** Follows only the links to files inside the folder, because an export publishes what it reads. */
 function listFolder(given: string): Folder {
   const folder = fs.realpathSync(given)
