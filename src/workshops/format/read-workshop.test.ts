@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { OpenError } from '../../transfer/app/limits'
 import { readWorkshop, workshopSpec } from './read-workshop'
-import { findScenarios } from './scenario'
+import { findScenarios, listScenarios } from './scenario'
 import type { WorkshopFiles } from './workshop'
 
 const assets = ['a.yaml', 'b+.txt', 'app/c.yaml', 'app/deep/d.yaml'].map((name) => `assets/${name}`)
@@ -28,6 +28,23 @@ describe('index.json', () => {
     const index = '{"details": {}}'
     const source = folder({ 's10/index.json': index, 's9/Index.JSON': index, 'index.json': '[]' })
     expect(findScenarios(source)).toEqual(['s9', 's10'])
+  })
+
+  it('is ordered, named and hidden by structure.json', () => {
+    const index = '{"title": "Own", "details": {}}'
+    const source = folder({
+      'structure.json':
+        '{"items": [{"path": "z", "title": "First"}, {"path": "./c/"}, {"path": "."}]}',
+      'c/structure.json': '{"items": [{"path": "b"}, {"path": "gone"}, {"path": "../x/a"}]}',
+      ...Object.fromEntries(
+        ['z', 'draft', 'c/a', 'c/b', 'x/a'].map((one) => [`${one}/index.json`, index]),
+      ),
+    })
+    expect(listScenarios(source).map(({ path, title }) => `${path} ${title}`)).toEqual([
+      'z First',
+      'c/b Own',
+      'x/a Own',
+    ])
   })
 
   it("has pages with scripts, also under Katacoda's names", () => {
@@ -93,6 +110,12 @@ describe('kubarium.yaml', () => {
       pages: [{ path: 'two.md' }, { path: 'one.md' }],
       setup: 'a.sh',
     })
+  })
+
+  it('applies to a page that is read alone', () => {
+    const source = folder({ 'kubarium.yaml': 'preset: kind\npages: [one.md]\nsetup: a.sh' })
+    const expected = { preset: 'kind', setup: 'a.sh', pages: [{ path: 'two.md' }] }
+    expect(readWorkshop(source, undefined, 'two.md')).toMatchObject(expected)
   })
 
   it("applies to every scenario that doesn't have its own", () => {

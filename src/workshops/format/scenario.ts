@@ -22,13 +22,54 @@ const listOf = (value: unknown): readonly Fields[] =>
   Array.isArray(value) ? value.map(fieldsOf) : []
 const stringOf = (value: unknown): string => (typeof value === 'string' ? value.trim() : '')
 
-/** Returns the directories of a folder's scenarios. Other programs also have an `index.json`. */
-export function findScenarios(source: WorkshopFiles): readonly string[] {
-  return [...source.files.keys()]
+/** Returns the directories of a folder's scenarios. */
+export const findScenarios = (source: WorkshopFiles): readonly string[] =>
+  listScenarios(source).map(({ path }) => path)
+
+interface ListedScenario {
+  readonly path: string
+  /** Empty if it has none. */
+  readonly title: string
+}
+
+/** A `structure.json` orders and names the entries of its directory, and hides the others. */
+export function listScenarios(source: WorkshopFiles): readonly ListedScenario[] {
+  // Other programs also have an `index.json`.
+  const indexes = [...source.files.keys()]
     .filter((path) => baseName(path).toLowerCase() === 'index.json')
     .filter((path) => /"(details"\s*:\s*\{|imageid")|^\s*$/.test(readTextOrNone(source, path)))
-    .map(parentOf)
-    .sort(compareNaturally)
+  const titles = new Map(indexes.map((path) => [parentOf(path), readFields(source, path).title]))
+  const all = [...titles.keys()].sort(compareNaturally)
+  const visited = new Set<string>()
+  const visit = (path: string, title?: unknown): readonly ListedScenario[] => {
+    const below = visited.has(path) ? [] : all.filter((one) => one === path || isBelow(one, path))
+    visited.add(path)
+    if (below.length === 0) return []
+    const { items } = readFields(source, joinPath(path, 'structure.json'))
+    const entries: readonly Fields[] = Array.isArray(items)
+      ? listOf(items)
+      : below.map((one) => ({ path: one.slice(path.length).replace(/^\//, '').split('/')[0] }))
+    const inner = entries.flatMap((entry) =>
+      visit(joinPath('.', path, stringOf(entry.path)).replace(/^\.$/, ''), entry.title),
+    )
+    return titles.has(path)
+      ? [{ path, title: stringOf(title ?? titles.get(path)) }, ...inner]
+      : inner
+  }
+  const listed = visit('')
+  // An outdated `structure.json` may list none of them.
+  return listed.length > 0
+    ? listed
+    : all.map((path) => ({ path, title: stringOf(titles.get(path)) }))
+}
+
+/** Empty unless the file is a JSON object. */
+function readFields(source: WorkshopFiles, path: string): Fields {
+  try {
+    return fieldsOf(JSON.parse(readTextOrNone(source, path)))
+  } catch {
+    return {}
+  }
 }
 
 /** Throws an `OpenError`. */

@@ -1,5 +1,5 @@
 import { type FormEvent, useEffect, useMemo, useState } from 'react'
-import { findScenarios } from '../../../workshops/format/scenario'
+import { listScenarios } from '../../../workshops/format/scenario'
 import { Button } from '../../base/controls/button'
 import { DialogFrame } from '../../base/controls/dialog-frame'
 import { TextField } from '../../base/controls/fields'
@@ -135,17 +135,20 @@ function Sources() {
 function Scenarios({ source, origin }: NonNullable<Question['collection']>) {
   const page = usePage()
   const [filter, setFilter] = useState('')
-  const rows = useMemo(() => findScenarios(source), [source])
-    .filter((scenario) => scenario.toLowerCase().includes(filter.trim().toLowerCase()))
-    .map((scenario) => ({
-      title: scenario || source.name,
-      run: () => startWorkshop(page, source, { ...origin, scenario }),
+  const rows = useMemo(() => listScenarios(source), [source])
+    .filter(({ path, title }) =>
+      `${title} ${path}`.toLowerCase().includes(filter.trim().toLowerCase()),
+    )
+    .map(({ path, title }) => ({
+      title: title || path || source.name,
+      detail: title && path,
+      run: () => startWorkshop(page, source, { ...origin, scenario: path }),
     }))
   return (
     <>
       <TextField
         label="Filter"
-        hint="a part of the folder's name"
+        hint="a part of the title or the folder's name"
         value={filter}
         autoFocus
         onChange={setFilter}
@@ -176,7 +179,7 @@ function Rows({ rows }: { readonly rows: readonly Row[] }) {
               onClick={() => Promise.resolve(run()).catch(setError)}
             >
               <span className="font-medium wrap-anywhere">{title}</span>{' '}
-              <span className="shrink-0 text-xs text-muted">{detail}</span>
+              <span className="max-w-1/2 shrink-0 truncate text-xs text-muted">{detail}</span>
             </button>
           </li>
         ))}
