@@ -36,8 +36,18 @@ function presetOf(texts: readonly string[]): string {
   const count = (pattern: RegExp) => texts.filter((text) => pattern.test(text)).length
   const kind = count(/kind create cluster/)
   const minikube = count(/minikube (addons|docker-env|image|ip|service|ssh|tunnel)\b/)
-  return kind > 0 && minikube <= 2 * kind ? 'kind' : 'minikube'
+  if (kind > 0 && minikube <= 2 * kind) return 'kind'
+  // On these clusters `localhost` is a node, as it is on the preset `killercoda`.
+  const isLocal = count(/docker.(for.)?(desktop|mac)|rancher.desktop|k3s|microk8s|orbstack/i) > 0
+  const local = texts.filter(callsLocalNodePort).length
+  return local > 0 && local + Number(isLocal) > minikube ? 'killercoda' : 'minikube'
 }
+
+/** `localhost:30080` or `localhost:$NODE_PORT`, unless the page forwards or publishes that port. */
+const callsLocalNodePort = (text: string): boolean =>
+  [
+    ...new Set(text.match(/(?<=(localhost|127\.0\.0\.1):)(3[0-2]\d{3}\b|[$<{[]{1,2}node.?port)/gi)),
+  ].some((port) => !text.includes(` ${port}:`))
 
 const shortPath = (path: string): string =>
   indexPage.test(path) && parentOf(path) ? parentOf(path) : path.replace(/\.\w+$/, '')
