@@ -8,17 +8,28 @@ import type { Block } from './workshop'
 
 /** Each line parses its command again. Beyond this total, the command takes the rest of the block. */
 const parsedLengthMax = 200_000
-/** Prompts that are also a comment or a redirection, so they count only before a known program. */
+/** `PS C:\> `, `> `, `% ` or `# `. Each has another meaning too, so a known program must follow. */
 const weakPrompt = /^\s*(?:(?:PS )?(?:[A-Z]:\\[^>]*)?>|[%#])\s*/
+/** `Ex: `, `e.g. ` or `Solution 2: `, before a command. */
+export const exampleLabel =
+  /^\s*(?:(?:ex|eg|ej|e[xj][ae]mpl[eo]|esempio|beispiel|hint|solution|answer|step|例如?)(?: ?\d+)? ?[:：.]|e\.g\.[:,]?)\s*/i
 const assignment = /^[A-Za-z_]\w*=/
-/** Other text can begin with a program's name too. */
+/** Other text can begin with a program's name too. Each has an example. */
 const outputShapes = Object.values({
-  row: /^[^#"'|]*\S {3,}[^\s#\\-][^#"']*\S {2,}[^\s#\\-]|^[\w-]+ {2,}[A-Z\d<]/,
-  field: /^[\w-]+ ([\w-]+: |=|: (?!;)|\| +\d)/,
-  configuration: /^\w+ (\w+ struct )?\{( |$)/,
-  clientPrompt: /^(?!cat)\w+> /,
-  powerShell: /^(if|for|while) \(\$/,
-  sentence: /^[\w-]+ (is|are|was|has|controls|failed|not|terminated) /,
+  'mysql   ClusterIP   1m': /^[^#"'|]*\S {3,}[^\s#\\-][^#"']*\S {2,}[^\s#\\-]/,
+  'vault  Running': /^[\w-]+ {2,}[A-Z\d<]/,
+  'kubeadm version: 1.36': /^[\w-]+ ([\w-]+: |=|: (?!;)|\| +\d)/,
+  'http {': /^\w+ (\w+ struct )?\{( |$)/,
+  'mysql> select 1;': /^(?!cat)\w+> /,
+  'if ($a -eq 1) {': /^(if|for|while) \(\$/,
+  'command terminated with exit code 1': /^[\w-]+ (is|are|was|has|controls|failed|not|terminated) /,
+})
+/** In a block with a shell's tag, these are commands even without a known program. */
+const callShapes = Object.values({
+  'crane digest --full-ref nginx': /^(\/[\w/]*bin\/)?[a-z][\w-]*( [\w./-]+){0,3} --?[a-z]/,
+  'crio config | sudo tee crio.conf': /^[a-z][\w-]*( [\w./-]+){1,4} \| (sudo|grep|tee|kubectl) /,
+  '$ENGINE run nginx': /^"?\$\{?[A-Z_]+\}?"? [a-z]/,
+  'cleanup() {': /^[\w-]+\(\) *\{/,
 })
 /** Only this much of a line is compared with the shapes, which take cubic time. */
 const shapeLengthMax = 120
@@ -39,13 +50,16 @@ export function startsCommand(line: string): boolean {
   const head = line.trim().slice(0, shapeLengthMax)
   if (outputShapes.some((shape) => shape.test(head))) return false
   if (clusterTools.has(word)) return head !== word || /^kube(ctx|ns)$/.test(word)
+  // `for i in 1 2; do`, but not `for each pod`.
   if (/^(for|while|until|if|case)$/.test(word)) return /[;[$]|\bin\b|\btrue\b/.test(line)
+  // `source env.sh`, but not `source` alone.
   if (/^(\.|source|test|type|set|read|time|open|host|code|go|file)$/.test(word))
     return head !== word
   if (/^(\W+|do|done|then|else|elif|fi|esac|true|false|return|local|let)$/.test(word)) return false
   return (
     programs.has(word) ||
     shellWords.has(word) ||
+    // `./setup`, or `bin/setup.sh`.
     /^(\.\/[\w/-]+|[\w~./-]*\/[\w.-]+\.sh)$/.test(word)
   )
 }
@@ -60,7 +74,9 @@ export function splitBlock(text: string, options: Options): Block['parts'] {
   let isInOutput = false
   for (let index = 0; index < lines.length; ) {
     const raw = withoutTypography(lines[index]!)
-    const start = raw.replace(ownPrompt, '')
+    const example = raw.replace(exampleLabel, '').replace(/^\$ /, '')
+    const isExample = exampleLabel.test(raw) && startsCommand(example)
+    const start = isExample ? example : raw.replace(ownPrompt, '')
     const isStart =
       start === raw
         ? allowsBare && isBareStart(start, isInOutput, options)
@@ -77,7 +93,7 @@ export function splitBlock(text: string, options: Options): Block['parts'] {
     parts.push({ text: command, line: options.line + index, placeholders })
     index += taken.length
     const listsNames = /\b(env|printenv|ls)\b/.test(command) && taken.length === 1
-    isInOutput = start !== raw || (listsNames && !options.hasShellTag)
+    isInOutput = (start !== raw && !isExample) || (listsNames && !options.hasShellTag)
   }
   if (parts.every((part) => typeof part === 'string')) return []
   return parts.filter((part) => typeof part !== 'string' || part.trim() !== '')
@@ -100,17 +116,21 @@ function findPrompt(lines: readonly string[], { isAnnotated }: Options) {
 function isBareStart(line: string, isInOutput: boolean, options: Options): boolean {
   const text = line.trim()
   if (options.isAnnotated) return true
+  // In output, only a line such as `ls /etc` counts.
   if (isInOutput) return /^[a-z][\w-]* \S|^exit$/.test(line) && startsCommand(line)
   // Only the output of `env` sets the path without referring to it.
   if (/^PATH=[^$]*$/.test(text)) return false
+  // Without a shell's tag, `A=1` may be output, unlike `A=$(date)`.
   if (assignment.test(text)) return options.hasShellTag || /\$\(|`| (kubectl|etcdctl) /.test(text)
-  const isOtherProgram = /^[a-z][\w-]*( [\w./-]+){0,3} --?[a-z]|^[\w-]+\(\) *\{/.test(text)
-  return startsCommand(text) || (options.hasShellTag && isOtherProgram)
+  return (
+    startsCommand(text) || (options.hasShellTag && callShapes.some((shape) => shape.test(text)))
+  )
 }
 
 /** Returns the lines up to the end of the command. If it never ends, that is all of them. */
 function takeCommand(first: string, rest: readonly string[]): readonly string[] {
   const [indent = ''] = /^\s*/.exec(first) ?? []
+  // `> done` has a prompt, but `> out.txt` is a redirection.
   const hasPrompts = continuationPrompt.test(rest[0] ?? '') && !/^> *[\w/~.-]+\.\w+$/.test(rest[0]!)
   const trimEscape = (line: string) => line.replace(/ \\ +$/, ' \\')
   const taken = [trimEscape(first)]

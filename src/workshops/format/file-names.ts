@@ -1,7 +1,8 @@
 // Decides whether a code block is a file, and finds the name that the text gives it.
 import { joinPath } from '../../std/go-path'
 import { baseName } from '../../transfer/app/paths'
-import { startsCommand } from './commands'
+import { exampleLabel, startsCommand } from './commands'
+import { compareName, isManifest, isTemplate, kindsIn, objectName } from './manifests'
 import { prompt } from './prompts'
 import type { WorkingDirectory } from './working-directory'
 import { type Block, commandsOf, type SuggestedFile, type WorkshopFiles } from './workshop'
@@ -23,8 +24,10 @@ const aliases = new Map(
   Object.entries({ golang: 'go', javascript: 'js', nginx: 'conf', python: 'py', yml: 'yaml' }),
 )
 /** YAML files that need no `kind`. */
-const otherYaml = /(^|[/-])(values|Chart|compose)[^/]*$/
+const otherYaml = /(^|[/-])((values|Chart|compose)[^/]*|helmfile\.yaml)$/
 const writtenFile = /(?:> ?|^(?:vim?|nano) )([\w./-]+)$/
+/** "Save the YAML below as a.yaml" is about the next block. */
+const pointsDown = /\b(below|following|abaixo|dessous|siguiente|suivant)|[:：]$/i
 const manifestsInRowMax = 10
 const elision = /^[ \t#-]*(\.{3,}|…|[[(<] ?(\.{3}|snip) ?[\])>]).*$/m
 
@@ -32,16 +35,16 @@ const endingFor = (word: string): string => aliases.get(word.toLowerCase()) ?? w
 const firstLineOf = (text: string): string =>
   text.split('\n').find((line) => !/^\s*(#|---|$)/.test(line)) ?? ''
 const isDockerfile = (text: string): boolean => /^(FROM|ARG) /.test(firstLineOf(text))
-const isManifest = (text: string): boolean =>
-  /^ *apiVersion: /m.test(text) && /^ *kind: /m.test(text)
 
 /** Whether a block is a file's content, whose lines aren't commands even if they look like them. */
 export function isFileText(text: string, language: string): boolean {
   const first = firstLineOf(text)
   if (text.startsWith('#!') || isDockerfile(text)) return true
-  if (prompt.test(first) || startsCommand(first) || /^[>%] /.test(first)) return false
+  if (prompt.test(first) || startsCommand(first.replace(exampleLabel, '')) || /^[>%] /.test(first))
+    return false
   return (
     endings.has(endingFor(language)) ||
+    /^(md|markdown|mermaid)$/.test(language) ||
     /^\s*(- )?[a-z][\w.-]*:( |$)|^\s*[{[<]|^\s*\.{3}/.test(first)
   )
 }
@@ -62,8 +65,13 @@ export function suggestFiles(
     const { stated = '', name = usualName(text) } = findName(blocks, index, ending)
     const isWhole = isManifest(text) || otherYaml.test(stated) || stated.includes('kustomization')
     if (ending === 'yaml' && !isWhole) return undefined
-    const [, own = 'manifest'] = /\bname: *["']?(\w[\w.-]*)/.exec(text) ?? []
-    if (!name) return isManifest(text) ? { name: `${own}.yaml`, origin: 'made-up' } : undefined
+    // A manifest doesn't replace one of another kind, unless the text says so.
+    const earlier = kindsIn(texts.get(name ?? '') ?? '')
+    const isOther =
+      !stated && earlier.length > 0 && !kindsIn(text).some((one) => earlier.includes(one))
+    const madeUp = `${objectName(text) ?? 'manifest'}.yaml`
+    if (isTemplate(text) && name) return { name, origin: 'template' }
+    if (!name || isOther) return isManifest(text) ? { name: madeUp, origin: 'made-up' } : undefined
     // The student changes a file that the page has generated, or has shown with other content.
     const isChanged = (texts.get(name) ?? text) !== text
     texts.set(name, text)
@@ -77,10 +85,10 @@ export function suggestFiles(
 const commandsIn = (blocks: readonly FoundBlock[], from: number, to: number): readonly string[] =>
   commandsOf(blocks.slice(Math.max(0, from), to)).map(({ text }) => text)
 
-/** An excerpt, or an object as the API server returns it. */
+/** An excerpt, or an object as the API server returns it or Helm prints it. */
 const isFragment = (text: string): boolean =>
   elision.test(text) ||
-  /^ +(uid|resourceVersion): /m.test(text) ||
+  /^ +(uid|resourceVersion): |^# Source: /m.test(text) ||
   (isDockerfile(text) && !/^FROM .*\n\s*\S/m.test(text))
 
 function usualName(text: string): string | undefined {
@@ -90,33 +98,60 @@ function usualName(text: string): string | undefined {
 
 /** `stated` is the name in the block's title or in the text before it. A command may add its directory. */
 function findName(blocks: readonly FoundBlock[], index: number, ending: string) {
-  const { text, info, lead } = blocks[index]!
-  const fits = (name: string) =>
+  const { text, info, lead, section } = blocks[index]!
+  const hasEnding = (name: string) =>
     (name.includes('Dockerfile') ? 'Dockerfile' : endingFor(name.split('.').at(-1)!)) === ending &&
     !(otherYaml.test(name) && isManifest(text))
-  const namesIn = (source = '') => (source.match(fileName) ?? []).filter(fits)
-  const isManifestAt = (at: number) => blocks[at]?.parts.length === 0 && isManifest(blocks[at].text)
-  // Several manifests in a row are applied in the same order.
-  let [first, end] = [index, index + 1]
-  while (isManifestAt(first - 1) && index - first < manifestsInRowMax) first--
-  while (isManifestAt(end) && end - index < manifestsInRowMax) end++
+  const titlesIn = (source = '') => (source.match(fileName) ?? []).filter(hasEnding)
+  const fits = (name: string) => !isManifest(text) || compareName(name, text) !== 'other'
+  const namesIn = (source = '') => titlesIn(source).filter(fits)
+  const { row, end } = manifestsAround(blocks, index)
   const following = commandsIn(blocks, end, end + 2)
-  const written = following.filter((command) => />|https?:/.test(command)).flatMap(namesIn)
-  const used = [...new Set(following.flatMap(namesIn))].filter((name) => !written.includes(name))
+  const written = following.filter((command) => />|https?:/.test(command)).flatMap(titlesIn)
+  const used = [...new Set(following.flatMap(titlesIn))].filter((name) => !written.includes(name))
   const previous = commandsIn(blocks, index - 1, index).at(-1) ?? ''
   const stated =
-    namesIn(info.replace(':', ' '))[0] ??
-    namesIn(/^(#!.*\n|---\n)?(#|\/\/|<!--).*/.exec(text)?.[0])[0] ??
+    titlesIn(info.replace(':', ' '))[0] ??
+    titlesIn(/^(#!.*\n|---\n)?(#|\/\/|<!--).*/.exec(text)?.[0])[0] ??
     namesIn(lead.at(-1)).at(-1) ??
+    namesIn(/^(#.*\n)+/.exec(text)?.[0]).at(-1) ??
     namesIn(/^(sudo )?(vim?|nano|code|touch) .*/.exec(previous)?.[0])[0] ??
     lead.flatMap(namesIn).findLast((name) => used.includes(name))
   if (stated)
     return { stated, name: used.find((one) => baseName(one) === baseName(stated)) ?? stated }
-  const position = used.length >= end - first ? index - first : index + 1 - end
+  if (!row.includes(index)) return {}
+  // Several manifests in a row are applied in the same order, unless their names show another.
+  const position = row.indexOf(index) - (used.length >= row.length ? 0 : row.length - 1)
+  const isNamedFor = (at: number) => (name: string) =>
+    compareName(name, blocks[at]!.text) === 'same'
+  const [own, second] = used.filter(
+    (name) => isNamedFor(index)(name) && !row.some((at) => at !== index && isNamedFor(at)(name)),
+  )
+  const guess = own && !second ? own : used[position]
+  // Below another heading, a file of any name may be the student's own.
+  const user = blocks.slice(end, end + 2).find((block) => guess && block.text.includes(guess))
+  const isSure =
+    guess &&
+    fits(guess) &&
+    (isNamedFor(index)(guess) ||
+      ((user?.section === section || !isManifest(text)) &&
+        !row.some((at) => isNamedFor(at)(guess))))
   // The last paragraph before another file is about that file.
   const next = blocks[index + 1]
-  const after = next?.parts.length || next?.lead[1] ? next.lead[0] : undefined
-  return { name: used[position] ?? namesIn(after)[0] }
+  const isAbout = next?.parts.length || (next?.lead[1] && !pointsDown.test(next.lead[0]!))
+  const after = isAbout && next.section === section ? next.lead[0] : undefined
+  return { name: isSure ? guess : namesIn(after)[0] }
+}
+
+/** The indexes of the manifests that no other block separates. Templates count only if all are. */
+function manifestsAround(blocks: readonly FoundBlock[], index: number) {
+  const isManifestAt = (at: number) => blocks[at]?.parts.length === 0 && isManifest(blocks[at].text)
+  let [first, end] = [index, index + 1]
+  while (isManifestAt(first - 1) && index - first < manifestsInRowMax) first--
+  while (isManifestAt(end) && end - index < manifestsInRowMax) end++
+  const all = Array.from({ length: end - first }, (_, at) => first + at)
+  const complete = all.filter((at) => !isTemplate(blocks[at]!.text))
+  return { row: complete.length > 0 ? complete : all, end }
 }
 
 /** Undefined if the block's kind is unknown. */

@@ -5,6 +5,9 @@ import { gfmFromMarkdown } from 'mdast-util-gfm'
 import { gfm } from 'micromark-extension-gfm'
 import { descendants } from '../../lessons/format/markdown'
 import { OpenError } from '../../transfer/app/limits'
+import { liftHtmlCode } from './html-code'
+import { expandIncludes, type SourceLine } from './includes'
+import { portSelectorUrl, type Unread, type WorkshopFiles } from './workshop'
 
 /** The limits that bound the parser's time. A course in one README has about 100,000 characters. */
 const limits = {
@@ -27,6 +30,9 @@ export interface ParsedMarkdown {
   readonly tree: Root
   /** The file's line for each line of the tree's positions, from index 0. */
   readonly lines: readonly number[]
+  /** The files whose text it includes, and the includes that failed. */
+  readonly included: readonly string[]
+  readonly unread: readonly Unread[]
 }
 
 function enforce(path: string, unit: keyof typeof limits, count: number): void {
@@ -53,25 +59,32 @@ function enforceTextLimits(path: string, text: string): void {
 }
 
 /** An annotation after a closing fence becomes part of the block's `meta`. Throws an `OpenError`. */
-export function parseMarkdown(path: string, text: string): ParsedMarkdown {
+export function parseMarkdown(source: WorkshopFiles, path: string, text: string): ParsedMarkdown {
   enforceTextLimits(path, text)
-  const source = text.replace(frontMatter, (found) => found.replace(/.+/g, '')).split('\n')
-  const { prepared, lines } = repairFences(source)
+  const body = text.replace(frontMatter, (found) => found.replace(/.+/g, ''))
+  const {
+    lines: expanded,
+    included,
+    unread,
+  } = expandIncludes(source, path, body, limits.characters)
+  if (included.length > 0) enforceTextLimits(path, expanded.map((one) => one.text).join('\n'))
+  const { prepared, lines } = repairFences(expanded)
   const tree = fromMarkdown(prepared.join('\n'), {
     extensions: [gfm({ singleTilde: false })],
     mdastExtensions: [gfmFromMarkdown()],
   })
   for (const { depth } of descendants(tree)) enforce(path, 'levels of nesting', depth)
-  return { tree, lines }
+  liftHtmlCode(tree)
+  return { tree, lines, included, unread }
 }
 
 /** In CommonMark, an annotated fence doesn't close, and a tag hides the Markdown up to a blank line. */
-function repairFences(source: readonly string[]) {
+function repairFences(source: readonly SourceLine[]) {
   const prepared: string[] = []
   const lines: number[] = []
   let open: { readonly marker: string; readonly index: number } | undefined
-  for (const [index, line] of source.entries()) {
-    const add = (text: string) => lines.push(index + 1) && prepared.push(text)
+  for (const { text: line, line: number } of source) {
+    const add = (text: string) => lines.push(number) && prepared.push(text)
     const [, indent = '', marker, rest = ''] = fenceLine.exec(line) ?? []
     if (!open) {
       const followsTag = /^\s*<.*>\s*$/.test(prepared.at(-1) ?? '')
@@ -79,7 +92,7 @@ function repairFences(source: readonly string[]) {
       // An annotation marks a closing fence, so its author forgot the opening one.
       if (marker && rest.startsWith('{{')) continue
       if (marker) open = { marker, index: prepared.length }
-      add(generatorTag.test(line) ? '' : withPortLinks(line))
+      add(generatorTag.test(line) ? '' : withPortSelector(withPortLinks(line)))
     } else if (marker?.startsWith(open.marker) && /^\s*(\{\{.*\}\})?\s*$/.test(rest)) {
       prepared[open.index] += ` ${rest}`
       open = undefined
@@ -92,11 +105,15 @@ function repairFences(source: readonly string[]) {
 const portUrl = (host: string, port: string): string =>
   `http://${host === '2' ? 'node01' : 'localhost'}:${port}`
 
+const withPortSelector = (line: string): string =>
+  line.replace(/(\]\(|href=["'])?\{\{TRAFFIC_SELECTOR\}\}/g, (_, start) =>
+    start ? start + portSelectorUrl : `[Open a port](${portSelectorUrl})`,
+  )
+
 /** The browser's `localhost` is the first machine. */
 const withPortLinks = (line: string): string =>
   line
     .replace(/\{\{TRAFFIC_HOST(\d)_(\d+)\}\}/g, (_, host, port) => portUrl(host, port))
-    .replaceAll('{{TRAFFIC_SELECTOR}}', portUrl('1', '80'))
     .replace(
       /https?:\/\/\[\[HOST(\d?)_SUBDOMAIN\]\]-(\d+)-\[\[KATACODA_HOST\]\][\w.]*/g,
       (_, host, port) => portUrl(host, port),

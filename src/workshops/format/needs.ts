@@ -4,8 +4,9 @@ import { shellWords } from './first-words'
 import { maskPlaceholders } from './placeholders'
 import { unquotedText } from './shell-text'
 
-/** The words before a program's name, with their options and numbers. */
+/** The words before a program's name, as in `sudo A=1 watch -n 2 kubectl`. */
 const wrappers = /^(sudo|time|watch|do|then|else|if|until|while|!|nohup|xargs|\w+=.*|-.*|[\d.]+)$/
+/** `sh` or `/bin/bash`. */
 const shell = /^(\S*\/)?(a|ba|da|z)?sh$/
 
 /** Returns the words of each simple command, from its program on. */
@@ -25,8 +26,10 @@ export function opensShell(command: string): boolean {
     .replace(/\$\([^()]*\)/g, 'x')
     .replace(/\s+/g, ' ')
     .trim()
+  // `ssh node01` or `minikube ssh -n m02`, but not `ssh node01 ls`.
   if (/^(minikube )?ssh( --?\w+[ =]\S+)*( \w[\w@.-]*)?$/.test(text)) return true
   const [options = '', program] = text.split(' -- ')
+  // `kubectl exec -it web -- sh`, but not `docker run -it -d nginx`.
   if (!/ (-it|-ti|-t|--tty)\b/.test(options) || / -d /.test(options)) return false
   if (!/ (exec|run|debug|attach) /.test(options)) return false
   // Without a program, the image's own runs, which is a shell wherever a terminal is of use.
@@ -37,7 +40,9 @@ export function opensShell(command: string): boolean {
 /** Whether a command runs until the user ends it. */
 export function keepsRunning(command: string): boolean {
   const text = unquotedText(command)
+  // `kubectl proxy &`, `kubectl get pods -w | head` and `timeout 5 tail -f log` return.
   if (/[^&]&\s*($|[a-z])|\b(break|head)\b|^timeout /i.test(text)) return false
+  // `watch kubectl get pods`, or `while true; do date; done`.
   if (/^(sudo )?(watch|while (true|:|sleep))[ ;\n]/.test(text)) return true
   return simpleCommands(command).some((words) => {
     const has = (...some: string[]) => some.some((word) => words.includes(word))
@@ -57,9 +62,11 @@ export const callsIn = (command: string): readonly (readonly string[])[] =>
 
 /** Returns the images of a command or a manifest whose programs Kubarium doesn't have. */
 export function standInsIn(text: string): readonly string[] {
+  // `--image=me/shop`, `image: me/shop` or `set image deploy/shop shop=me/shop`.
   const found = text.matchAll(
     /(?:--image[= ]|\bimage: +|set image \S+ [\w*-]+=)["']?(\w[\w./:@-]*)(?=["'\s,}]|$)/g,
   )
+  // `python -c …`, or `["node", "app.js"]`.
   const runsCode =
     /\b(python3?|node|ruby|perl)["',\s-]{1,40}(-[ce]\b|[\w/]+\.(py|js|rb|pl)\b)/.test(text)
   return [...new Set([...found].map(([, image]) => image!))].filter((image) => {

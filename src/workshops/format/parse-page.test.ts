@@ -35,6 +35,10 @@ describe('commands', () => {
     ['mysql> select 1;\nhttp {\nif ($a -eq 1) {', []],
     ['PATH=/bin\nHOME=/root', []],
     ['args:\n- |\n  sleep 5', []],
+    ['$ k get po <a>\n\nEx: k get po b\nError: kubectl failed', ['k get po <a>', 'k get po b']],
+    ['e.g. k get ns', ['k get ns']],
+    ['$ENGINE run a\ncrio config | sudo tee b', ['$ENGINE run a', 'crio config | sudo tee b']],
+    ['apiVersion: v1\nkind: Pod\nargs:\n- |\n  sleep 5\n\n# Next\nls', ['ls']],
   ])('in the block %j', (text, commands) => {
     expect(commandsOf(blocksOf(fence(text, 'sh'))).map((one) => one.text)).toEqual(commands)
   })
@@ -45,6 +49,14 @@ describe('commands', () => {
     ['Text\n```{{exec}}\n\n```sh\nls\n```{{exec}}', [{ text: 'ls', line: 5 }]],
     ['Press `own`{{execute interrupt T2}}', [{ text: 'own', interrupts: true, terminal: 2 }]],
     ['Type: `k get po`\n\nWith `k get ns` too\n\nCommand: `sleep 9`', [{ text: 'k get po' }]],
+    ['Type: `k run a --image b -- sleep 100`', [{ text: 'k run a --image b -- sleep 100' }]],
+    [
+      '<details>\nHint: <code>k logs &lt;a&gt;</code>\n</details>',
+      [{ text: 'k logs <a>', line: 2 }],
+    ],
+    ['Hint: <code>k logs <pod></code>', [{ text: 'k logs <pod>' }]],
+    ['<pre><code>\nid\npwd\n</code></pre>', [{ line: 2 }, { text: 'pwd', line: 3 }]],
+    ['<!-- <code>k get po</code> -->\n\n<td><code>k get po</code></td>', []],
   ])('in the page %j', (text, commands) => {
     expect(commandsOf(blocksOf(text))).toMatchObject(commands)
   })
@@ -59,6 +71,13 @@ describe('commands', () => {
     'YOUR_POD',
     'MEIN_POD',
     '...',
+    'a-...',
+    'a-xxx-xxx',
+    'POD',
+    'NOME-DO-CSR',
+    'pod-name',
+    'podName',
+    'path/to/a.yaml',
     'a-x2x7q',
     'a-5d9c7b6f4d-abcde',
     'pvc-01234567-0123-0123-0123-0123456789ab',
@@ -73,6 +92,11 @@ describe('commands', () => {
     ['sort <a >b; echo "<q>a</q> (?<c>d)" >e # <f>', []],
     ['echo "Now try k logs <pod>"', []],
     ['k get svc a-https -o jsonpath={.spec}', []],
+    ['k delete pod "nom_du_pod" -n NAMESPACE; cat a/***.key', ['***', 'nom_du_pod', 'NAMESPACE']],
+    ['k get po my-pod $POD "$NAME" -o custom-columns=NAME:.a,NODE:.b | grep NAME', []],
+    ['k exec external-name-svc -- printenv POD_NAME; k set env deploy/a PORT', []],
+    ['k expose po a --protocol TCP --from-literal=USER=NAME -o name', []],
+    ['go test ./... && git diff a...b', []],
   ])('%j has the placeholders %j', (text, found) => {
     expect(findPlaceholders(text)).toEqual(found)
   })
@@ -100,6 +124,11 @@ describe('commands', () => {
     ['k run a --image python -- sleep 9', []],
   ])('in %j need the code of %j', (text, images) => expect(standInsIn(text)).toEqual(images))
 
+  it('have no placeholder for a name that the page creates', () => {
+    const commands = commandsOf(blocksOf(pod('a') + fence('k run pod-name\nk logs pod-name')))
+    expect(commands.flatMap(({ placeholders }) => placeholders)).toEqual([])
+  })
+
   it('name their programs and stand-ins', () => {
     const calls = callsIn('cd a && A=1 sudo -u me docker run "b | c" <d|e> | jq . # it\'s; no')
     expect(calls.map((call) => call.join(' '))).toEqual(["docker run '' x", 'jq .'])
@@ -111,6 +140,9 @@ describe('commands', () => {
 })
 
 describe('files', () => {
+  const bare = 'apiVersion: v1\nkind: Pod'
+  const blank = `${bare}\nmetadata:\n  name:\nspec: {}`
+
   it.each([
     ['the text', `保存为 a.yml${pod('a')}`, 'a.yml text'],
     ['the text after it', `${fence('<p>', 'html')}Call it a.html.${fence('ls')}`, 'a.html text'],
@@ -123,6 +155,25 @@ describe('files', () => {
     ['a change', `old.yml${pod('a')}old.yml${pod('b')}`, 'old.yml shown,old.yml text'],
     ['the text, after a template', `${fence('cat old.yml')}In a.yml:${pod('a')}`, 'a.yml text'],
     ['a generator', fence('k run a >old.yml') + pod('a') + apply('old.yml'), 'old.yml text'],
+    ['no other kind', pod('a') + apply('ingress.yml'), 'a.yaml made-up'],
+    ['no other kind in the text', `As in service.yml:${pod('a')}`, 'a.yaml made-up'],
+    ['no other section', `${pod('a')}# Yours${apply('x.yml')}`, 'a.yaml made-up'],
+    ['their kind in another section', `${pod('a')}# Go${apply('pods.yml')}`, 'pods.yml text'],
+    ['their names', pod('a') + pod('b') + apply('b.yml', 'a.yml'), 'a.yml text,b.yml text'],
+    ['no blanks', pod('a') + fence(blank) + apply('x.yml'), 'x.yml text,manifest.yaml made-up'],
+    ['the text, with blanks', `x.yml:${fence(blank)}`, 'x.yml template'],
+    [
+      'no text about the next',
+      `${pod('a')}Save the YAML below as x.yml.\n\nHere:${pod('b')}`,
+      'a.yaml made-up,b.yaml made-up',
+    ],
+    [
+      'a comment between commands',
+      fence(`ls\n# x.yml\n${bare}\n# y.yml\n${bare}\nls`, 'sh'),
+      'x.yml text,y.yml text',
+    ],
+    ['no output', fence(`k get po a -o yaml\n${bare}\nk apply -f x.yml`), ''],
+    ['no here-document', fence(`cat <<E >x.yml\n${bare}\nE\nls`), ''],
   ])('are named by %s', (_, text, expected) => {
     const files = blocksOf(text, { 'one/old.yml': '' }).flatMap(({ file }) => file ?? [])
     expect(files.map(({ name, origin }) => `${name} ${origin}`).join()).toBe(expected)
@@ -140,7 +191,52 @@ describe('files', () => {
   })
 })
 
+describe('an include', () => {
+  const others = { 'labs/a.sh': 'pwd\nk get ns', '_includes/b.md': fence('k get ns') }
+
+  it.each([
+    '\n<<< @/labs/a.sh{2}',
+    fence('--8<-- "labs/a.sh"').trim(),
+    fence('{{#include ../labs/a.sh}}').trim(),
+    '\n{% include b.md %}',
+    '\n{{< readfile file="/labs/a.sh" code="true" >}}',
+  ])('is read from %j', (text) => {
+    const { blocks, unread } = parse(text + fence('id'), others)
+    expect(commandsOf([...blocks.values()]).slice(-2)).toMatchObject([
+      { text: 'k get ns', line: 2 },
+      { text: 'id', line: text.split('\n').length + 2 },
+    ])
+    expect(unread).toEqual([])
+  })
+})
+
+it.each([
+  ['<<< @/gone.yaml', "The include of @/gone.yaml wasn't read."],
+  ['{{#include a.md:2:3}}', "The include of a.md:2:3 wasn't read."],
+  ['{% include a.md %}', "The include of a.md wasn't read."],
+  [fence('1) kubectl get po'), `"1) kubectl get po" wasn't read as a command.`],
+  [fence('hubble status', 'sh'), `"hubble status" wasn't read as a command.`],
+  ['Use `k delete po a` now.', `"k delete po a" is inside a sentence, so it isn't played.`],
+  [`Use \`k apply -f a\` or \`k delete po <a>\` now.${apply('a')}`, ''],
+  [pod('a') + fence('pod a deleted', 'sh') + fence('{{ include "a" . }}'), ''],
+])('lists what is unread in %j', (text, expected) => {
+  expect(
+    parse(text)
+      .unread.map((one) => one.text)
+      .join(),
+  ).toBe(expected)
+})
+
 describe('a course', () => {
+  it.each([
+    ['curl localhost:30011', 'killercoda'],
+    ['On k3s, open 127.0.0.1:<nodePort>, or else use minikube ip', 'killercoda'],
+    ['minikube service a prints 127.0.0.1:31000', 'minikube'],
+    ['k port-forward a 30011:80; curl localhost:30011', 'minikube'],
+  ])('with %j starts on %s', (text, preset) => {
+    expect(courseOf({ 'a.md': text }).preset).toBe(preset)
+  })
+
   it('follows its links, and then its numbers', () => {
     const { pages } = courseOf({
       'README.md': '# *Pods*\n[z](z/)',
@@ -165,6 +261,10 @@ describe('a course', () => {
 })
 
 describe('a pathological page', () => {
+  it('keeps the HTML of elements that never end', () => {
+    expect(blocksOf(`<div>\n${'<code>a\n'.repeat(3_000)}`)).toEqual([])
+  })
+
   it.each([
     ['brackets', `${'['.repeat(3_000)}\n\n`.repeat(100)],
     ['backticks', '`a` `b`\n'.repeat(10_000)],

@@ -4,8 +4,12 @@ import { descendants, lineOf } from '../../lessons/format/markdown'
 import { firstWord, splitBlock, startsCommand } from './commands'
 import { type FoundBlock, isFileText, suggestFiles } from './file-names'
 import { readText } from './files'
+import { positionAt } from './html-code'
 import { linkedFiles } from './links'
+import { splitAtManifests } from './manifests'
 import { parseMarkdown } from './markdown'
+import { withoutOwnNames } from './placeholders'
+import { unreadInBlock, unreadInProse } from './unread'
 import { findWorkingDirectory, type WorkingDirectory } from './working-directory'
 import { type Block, commandsOf, type Unread, type Workshop } from './workshop'
 
@@ -19,14 +23,38 @@ export interface ParsedPage extends WorkingDirectory {
 
 const annotationPattern = /\{\{ *((?:exec|execute|copy|open|interrupt)\b[^}]*)?\}\}/
 /** In a task such as "Command: `sleep 1000`", the command is a container's. */
-const containerCommand = /^(sh|bash) -c|\bsleep \d|^tail -f|^echo [^|>]*$/
+const containerCommand =
+  /^(sh|bash) -c|^(while|for|echo) .*\bsleep \d|^sleep \d+$|^tail -f|^echo [^|>]*$/
 const shellTag = /^(bash|console|sh|shell(-?session|script)?|terminal|zsh)$/i
 
 /** Throws an `OpenError` if the page isn't text, or is beyond a limit. */
 export function parsePage(workshop: Workshop, path: string): ParsedPage {
   const text = readText(workshop, path)
-  const { tree, lines } = parseMarkdown(path, text)
+  const { tree, lines, included, unread } = parseMarkdown(workshop, path, text)
+  splitMixedBlocks(tree)
+  const { found, spans } = findBlocks(tree, (line) => lines[line - 1] ?? 1)
+  const all = withoutOwnNames([...found.values()])
+  const linked = [...included, ...linkedFiles(workshop, path, text)]
+  const place = findWorkingDirectory(workshop, { path, linked, commands: commandsOf(all) })
+  const files = suggestFiles(all, { ...place, files: workshop.files })
+  const blocks = all.map(({ lead, info, ...block }, at): Block => ({ ...block, file: files[at] }))
+  const inBlocks = blocks.flatMap(
+    (block, at) => unreadInBlock(block, languageOf(all[at]!.info)) ?? [],
+  )
+  return {
+    tree,
+    blocks: new Map([...found.keys()].map((node, at) => [node, blocks[at]!])),
+    unread: [...unread, ...inBlocks, ...unreadInProse(spans, blocks)].sort(
+      (a, b) => a.line - b.line,
+    ),
+    ...place,
+  }
+}
+
+/** `spans` is the paragraphs' other inline code. `fileLine` converts a line of the tree. */
+function findBlocks(tree: Root, fileLine: (line: number) => number) {
   const found = new Map<Nodes, FoundBlock>()
+  const spans: Unread[] = []
   const parents: Nodes[] = []
   let [detailsDepth, section, lead] = [0, 0, [] as string[]]
   for (const { node, depth } of descendants(tree)) {
@@ -36,33 +64,59 @@ export function parsePage(workshop: Workshop, path: string): ParsedPage {
     if (node.type === 'heading') [section, lead] = [section + 1, []]
     if (node.type === 'paragraph' || node.type === 'heading') lead.push(textIn(node))
     if (node.type !== 'code' && node.type !== 'inlineCode') continue
-    const line = lines[lineOf(node) - 1] ?? 1
+    const parent = parents[depth - 1] as Parents
     const block =
       node.type === 'code'
-        ? readCode(node, line)
-        : readInline(node, line, parents[depth - 1] as Parents)
-    if (block) found.set(node, { ...block, isInDetails: detailsDepth > 0, section, lead })
+        ? readBlock(node.value, firstLineOf(node), infoOf(node))
+        : readInline(node, parent)
+    if (block) {
+      const parts = block.parts.map((part) =>
+        typeof part === 'string' ? part : { ...part, line: fileLine(part.line) },
+      )
+      const place = { line: fileLine(block.line), isInDetails: detailsDepth > 0, section, lead }
+      found.set(node, { ...block, parts, ...place })
+    } else if (isProse(parent)) spans.push({ line: fileLine(lineOf(node)), text: node.value })
     if (node.type === 'code') lead = []
   }
-  const all = [...found.values()]
-  const linked = linkedFiles(workshop, path, text)
-  const place = findWorkingDirectory(workshop, { path, linked, commands: commandsOf(all) })
-  const files = suggestFiles(all, { ...place, files: workshop.files })
-  const blocks = [...found].map(([node, { lead, info, ...block }], index): [Nodes, Block] => [
-    node,
-    { ...block, file: files[index] },
-  ])
-  return { tree, blocks: new Map(blocks), unread: [], ...place }
+  return { found, spans }
 }
 
-function readCode(node: Code, line: number) {
-  const { start, end } = node.position!
-  const isFenced = end.line - start.line >= node.value.split('\n').length
-  return readBlock(node.value, line + Number(isFenced), `${node.lang ?? ''} ${node.meta ?? ''}`)
+const infoOf = ({ lang, meta }: Code): string => `${lang ?? ''} ${meta ?? ''}`
+const languageOf = (info: string): string => info.split(/[ :{]/)[0]!
+/** Inline code that was HTML may be outside a paragraph. */
+const isProse = ({ type }: Parents): boolean => /^(paragraph|root|listItem|blockquote)$/.test(type)
+
+function firstLineOf({ position, value }: Code): number {
+  const { start, end } = position!
+  const isFenced = end.line - start.line >= value.split('\n').length
+  return start.line + Number(isFenced)
 }
+
+/** Gives each manifest between commands a block of its own. */
+function splitMixedBlocks(tree: Root): void {
+  const split = (node: Nodes): readonly Nodes[] => {
+    if (node.type !== 'code' || /\{\{ *exec/.test(infoOf(node))) return [node]
+    const pieces = node.value.startsWith('#!') ? [] : splitAtManifests(node.value)
+    if (pieces.length < 2) return [node]
+    const line = firstLineOf(node)
+    return pieces.map(({ text, offset }) => ({
+      ...node,
+      value: text,
+      position: positionAt(line + offset),
+    }))
+  }
+  for (const { node } of descendants(tree))
+    if ('children' in node) Object.assign(node, { children: node.children.flatMap(split) })
+}
+
+/** Like `textIn`, with a line break for each of HTML's blocks other than a table's cell. */
+const proseIn = (node: Nodes | undefined): string =>
+  node?.type === 'html'
+    ? node.value.replace(/<\/?(b|em|i|strong)>/gi, '').replace(/<(?!\/?t[dh]\b)[^<>]*>/gi, '\n')
+    : textIn(node)
 
 /** Removes the annotation after the code. Without one, only a command that stands alone counts. */
-function readInline(node: InlineCode, line: number, parent: Parents) {
+function readInline(node: InlineCode, parent: Parents) {
   const siblings: readonly Nodes[] = parent.children
   const [before, after] = [-1, 1].map((offset) => siblings[siblings.indexOf(node) + offset])
   const match = after?.type === 'text' ? annotationPattern.exec(after.value) : null
@@ -70,9 +124,9 @@ function readInline(node: InlineCode, line: number, parent: Parents) {
   if (annotation && after?.type === 'text')
     after.value = after.value.trimStart().slice(annotation.length)
   const isAlone =
-    parent.type === 'paragraph' &&
-    /(^|[:：\n])\s*$/.test(textIn(before)) &&
-    /^[.。 ]*(\n|$)/.test(textIn(after))
+    isProse(parent) &&
+    /(^|[:：\n])\s*$/.test(proseIn(before).slice(-100)) &&
+    /^[.。 ]*(\n|$)/.test(proseIn(after))
   const command = node.value.replace(/^\$ /, '')
   const wordsMin = /^(kubectl|k)$/.test(firstWord(command)) ? 3 : 2
   const isCommand =
@@ -80,7 +134,7 @@ function readInline(node: InlineCode, line: number, parent: Parents) {
     startsCommand(command) &&
     !containerCommand.test(command)
   if (!/exec|copy/.test(annotation) && !(isAlone && isCommand && !annotation)) return undefined
-  const block = readBlock(node.value, line, annotation)
+  const block = readBlock(node.value, lineOf(node), annotation)
   return block.parts.length > 0 ? block : undefined
 }
 
@@ -88,7 +142,7 @@ function readInline(node: InlineCode, line: number, parent: Parents) {
 function readBlock(text: string, line: number, info: string) {
   const [, annotation = ''] = annotationPattern.exec(info) ?? []
   const isAnnotated = annotation.startsWith('exec')
-  const [language = ''] = info.split(/[ :{]/)
+  const language = languageOf(info)
   const options = { line, isAnnotated, hasShellTag: shellTag.test(language) }
   const found = !isAnnotated && isFileText(text, language) ? [] : splitBlock(text, options)
   const terminal = Number(/\bT(\d)\b/.exec(annotation)?.[1]) || undefined

@@ -73,8 +73,11 @@ export interface Block {
 export interface SuggestedFile {
   /** Relative to the terminal's directory. */
   readonly name: string
-  /** `made-up`: the text has no name for it. `shown`: the text only quotes a file that exists. */
-  readonly origin: 'text' | 'made-up' | 'shown'
+  /**
+   * `made-up`: the text has no name for it. `shown`: the text only quotes a file that exists.
+   * `template`: the student has to complete it.
+   */
+  readonly origin: 'text' | 'made-up' | 'shown' | 'template'
 }
 
 /** Something on a page that is neither played nor saved, although its author may expect that. */
@@ -86,6 +89,9 @@ export interface Unread {
 
 export const commandsOf = (blocks: readonly Pick<Block, 'parts'>[]): readonly Command[] =>
   blocks.flatMap(({ parts }) => parts.filter((part) => typeof part !== 'string'))
+
+/** The URL of a link that asks for a port, as Killercoda's `{{TRAFFIC_SELECTOR}}` does. */
+export const portSelectorUrl = 'kubarium:ports'
 
 /** The `<meta>` that lists the archives of a site's workshops, separated by spaces. */
 export const servedMetaName = 'kubarium-workshops'

@@ -4,6 +4,7 @@ import { parseHttpUrl } from '../../../hosts/engine/download/route'
 import { fromByteArray } from '../../../std/bytes'
 import { isMarkdown, isPicture } from '../../../workshops/format/files'
 import { percentDecoded, resolveLink } from '../../../workshops/format/links'
+import { portSelectorUrl } from '../../../workshops/format/workshop'
 import { homePath } from '../../../workshops/play/install'
 import { Button } from '../../base/controls/button'
 import { openBrowser } from '../../commands/browser/browser-commands'
@@ -21,6 +22,7 @@ export function Link({
 }) {
   const { run, workshop, path, goTo } = useReading()
   if (!url) return children
+  if (url === portSelectorUrl) return <PortSelector>{children}</PortSelector>
   const file = resolveLink(workshop, path, url)
   const page = workshop.pages.findIndex((one) => one.path === file)
   const inner = (follow: () => unknown) => {
@@ -51,6 +53,31 @@ export function Link({
     <a href={outside.href} target="_blank" rel="noreferrer" onClick={onClick}>
       {children}
     </a>
+  )
+}
+
+/** Asks for a port of the first machine, and opens it in the simulated browser. */
+function PortSelector({ children }: { readonly children: ReactNode }) {
+  const { run } = useReading()
+  const [port, setPort] = useState('')
+  const isValid = /^[1-9]\d*$/.test(port) && Number(port) <= 65_535
+  const open = () => isValid && openBrowser(presentOf(run), `http://localhost:${port}`)
+  return (
+    <span className="inline-flex flex-wrap items-center gap-1.5">
+      {children}
+      <input
+        className="h-7 w-18 rounded-md border border-line-strong bg-surface px-2 font-mono text-[13px]"
+        aria-label="Port"
+        placeholder="Port"
+        inputMode="numeric"
+        value={port}
+        onChange={({ target }) => setPort(target.value.trim())}
+        onKeyDown={({ key }) => key === 'Enter' && open()}
+      />
+      <Button disabled={!isValid} onClick={open}>
+        Open
+      </Button>
+    </span>
   )
 }
 

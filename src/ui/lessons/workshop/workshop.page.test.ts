@@ -127,6 +127,25 @@ it("keeps the terminal in the page's directory, and disturbs no line", async () 
   await isAt('/etc')
 })
 
+it('lists scenarios by their titles, and asks for the port of a traffic selector', async () => {
+  const page = await renderPage({ spec })
+  const index = JSON.stringify({ details: { intro: { text: 'a.md' } } })
+  const texts = {
+    'structure.json': '{"items": [{"path": "b", "title": "Ports"}, {"path": "a"}]}',
+    'a/index.json': index,
+    'b/index.json': index,
+    'b/a.md': '[Access ports]({{TRAFFIC_SELECTOR}})',
+  }
+  const files = Object.entries(texts).map(
+    ([path, text]) => [path, new TextEncoder().encode(text)] as const,
+  )
+  void startWorkshop(page.owner, { ...stored.workshop, files: new Map(files) }, {})
+  await page.click(await page.shows(() => page.role('button', 'Ports b')))
+  await page.click(await page.shows(() => page.within('workshop').role('textbox', 'Port')))
+  await page.press('30080{Enter}')
+  await page.until(() => expect(page.text('browser')).toContain('30080'))
+})
+
 it("runs a scenario's scripts once, checks its steps, and keeps the user's tab", async () => {
   const page = await renderPage({ spec })
   await page.write('# mine')
