@@ -33,8 +33,8 @@ function counted([noun, { length }]: Side): [string, string] {
 
 function compare(wanted: Side, seen: Side, purpose: string) {
   const difference = describeMissing(wanted, seen) ?? describeMissing(seen, wanted)
-  const gap = { wanted: counted(wanted), seen: counted(seen), isClosed: !difference }
-  return { gap, task: difference ?? purpose }
+  const compared = { wanted: counted(wanted), seen: counted(seen), isClosed: !difference }
+  return { compared, task: difference ?? purpose }
 }
 
 export function cloudLoops({

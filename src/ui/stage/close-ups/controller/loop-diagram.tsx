@@ -2,7 +2,7 @@ import { Check, CornerDownRight, CornerRightUp, EqualNot } from 'lucide-react'
 import { actorTitle } from '../../../../explain/stories/actors'
 import { Unbroken } from '../../../base/controls/unbroken'
 import { capitalize } from '../../../base/words'
-import type { Gap } from '../../../kinds/cluster/gaps'
+import type { ComparedState } from '../../../kinds/cluster/reconcilers'
 import { viewsOf } from '../../../kinds/cluster/views'
 import { podView } from '../../../kinds/pod/state'
 import { PodIcon, podToneClass } from '../../../marks/pod-icon'
@@ -15,7 +15,7 @@ const POD_ICONS_MAX = 6
 
 /** Draws one controller: the comparison leads down to the action, which leads back up to what is seen. */
 export function LoopDiagram({ loop }: { readonly loop: Loop }) {
-  const { actor, name, stopped, gap, latest, task } = loop
+  const { actor, name, stopped, compared, latest, task } = loop
   const { sides = ['Wanted', stopped ? 'Exists' : 'Seen'] } = loop
   const title = actorTitle(actor).replace('HorizontalPod', '')
   return (
@@ -26,12 +26,12 @@ export function LoopDiagram({ loop }: { readonly loop: Loop }) {
       data-actor={actor}
     >
       <h3>
-        <b>{title}</b> <small title={name}>{gap ? name : `on ${latest?.machine}`}</small>
+        <b>{title}</b> <small title={name}>{compared ? name : `on ${latest?.machine}`}</small>
       </h3>
-      {gap ? (
-        <Comparison gap={gap} sides={sides} />
+      {compared ? (
+        <Comparison compared={compared} sides={sides} />
       ) : (
-        <Box className="loop-gap">{capitalize(latest?.saw ?? `watches ${name}`)}</Box>
+        <Box className="loop-comparison">{capitalize(latest?.saw ?? `watches ${name}`)}</Box>
       )}
       <CornerDownRight aria-hidden />
       {stopped ? (
@@ -51,7 +51,7 @@ export function LoopDiagram({ loop }: { readonly loop: Loop }) {
             </b>{' '}
             <small>({latest.ago})</small>
           </p>
-          {gap && latest.saw && <small>It {latest.saw}</small>}
+          {compared && latest.saw && <small>It {latest.saw}</small>}
         </Box>
       ) : (
         <Box className="loop-action" look={task ? undefined : 'absent'}>
@@ -63,12 +63,18 @@ export function LoopDiagram({ loop }: { readonly loop: Loop }) {
   )
 }
 
-function Comparison({ gap, sides }: { readonly gap: Gap; readonly sides: readonly string[] }) {
-  const { wanted, seen, isClosed } = gap
+function Comparison({
+  compared,
+  sides,
+}: {
+  readonly compared: ComparedState
+  readonly sides: readonly string[]
+}) {
+  const { wanted, seen, isClosed } = compared
   const tone = isClosed === undefined ? undefined : isClosed ? 'green' : 'amber'
   const Sign = isClosed ? Check : EqualNot
   return (
-    <div className="loop-gap">
+    <div className="loop-comparison">
       <Box>
         <span className="cu-label">{sides[0]}</span>
         <b data-testid="wanted">{wanted[0]}</b>
@@ -80,13 +86,13 @@ function Comparison({ gap, sides }: { readonly gap: Gap; readonly sides: readonl
       <Box tone={tone}>
         <span className="cu-label">{sides[1]}</span>
         <b data-testid="seen">{seen[0]}</b>
-        <small title={seen[1]}>{seen[1] ?? <Pods {...gap} />}</small>
+        <small title={seen[1]}>{seen[1] ?? <Pods {...compared} />}</small>
       </Box>
     </div>
   )
 }
 
-function Pods({ pods = [], missingPods = 0 }: Gap) {
+function Pods({ pods = [], missingPods = 0 }: ComparedState) {
   const nodeReady = useValue(viewsOf(useSession()).nodeReady)
   if (pods.length + missingPods > POD_ICONS_MAX) return missingPods > 0 && `${missingPods} missing`
   return (

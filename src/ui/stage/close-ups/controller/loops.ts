@@ -3,7 +3,12 @@ import type { AutoscalerReport } from '../../../../api/autoscaler-report'
 import type { HorizontalPodAutoscaler } from '../../../../api/generated/autoscaling-v2'
 import { controllerOf, type KubeObject } from '../../../../api/object'
 import type { ControllerAction, ControllerInspection } from '../../../../lab/inspections/inspection'
-import { agoText, type Gap, reconcilerOf, scaleTargetOf } from '../../../kinds/cluster/gaps'
+import {
+  agoText,
+  type ComparedState,
+  reconcilerOf,
+  scaleTargetOf,
+} from '../../../kinds/cluster/reconcilers'
 import { findObject, ownedDirectly } from '../../../kinds/cluster/related'
 import { byAge } from '../../../kinds/objects/by-age'
 import { revisionOf } from '../../../kinds/workloads/revisions'
@@ -18,8 +23,8 @@ export interface Loop {
   /** Undefined while the controller runs. */
   readonly stopped?: 'switched off' | 'not running' | undefined
   /** Undefined if only the actions show what the controller compares. */
-  readonly gap?: Gap | undefined
-  /** The labels of the gap's two sides. Undefined for Wanted and Seen. */
+  readonly compared?: ComparedState | undefined
+  /** The labels of the comparison's two sides. Undefined for Wanted and Seen. */
   readonly sides?: readonly [string, string]
   /** What the controller has left to do, or else its purpose. Undefined if `latest` shows its work. */
   readonly task?: string
@@ -93,7 +98,7 @@ export function loopsOf(
     return {
       ...loop,
       stopped,
-      gap: reconciler.gap(object, session, { isRunning: !stopped, report }),
+      compared: reconciler.compare(object, session, { isRunning: !stopped, report }),
     }
   })
   const [first] = chain

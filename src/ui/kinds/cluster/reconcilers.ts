@@ -22,7 +22,7 @@ import { findObject, ownedDirectly } from './related'
 /** A value in a word or two, and an optional note on it. */
 export type ComparedValue = readonly [value: string, note?: string]
 
-export interface Gap {
+export interface ComparedState {
   readonly wanted: ComparedValue
   readonly seen: ComparedValue
   /** Undefined if the two sides can't be compared. */
@@ -40,19 +40,22 @@ interface ControllerFacts {
 interface Reconciler {
   /** The controller's name in the cause record. */
   readonly actor: string
-  gap(object: KubeObject, session: Session, facts: ControllerFacts): Gap
+  compare(object: KubeObject, session: Session, facts: ControllerFacts): ComparedState
 }
 
 const RECONCILERS: { readonly [groupAndKind: string]: Reconciler } = {
-  '/Node': { actor: 'node-controller', gap: nodeGap },
-  '/PersistentVolumeClaim': { actor: 'persistentvolume-controller', gap: claimGap },
-  'apps/DaemonSet': { actor: 'daemonset-controller', gap: daemonSetGap },
-  'apps/Deployment': { actor: 'deployment-controller', gap: deploymentGap },
-  'apps/ReplicaSet': { actor: 'replicaset-controller', gap: replicaSetGap },
-  'apps/StatefulSet': { actor: 'statefulset-controller', gap: statefulSetGap },
-  'autoscaling/HorizontalPodAutoscaler': { actor: 'horizontal-pod-autoscaler', gap: autoscalerGap },
-  'batch/CronJob': { actor: 'cronjob-controller', gap: cronJobGap },
-  'batch/Job': { actor: 'job-controller', gap: jobGap },
+  '/Node': { actor: 'node-controller', compare: nodeState },
+  '/PersistentVolumeClaim': { actor: 'persistentvolume-controller', compare: claimState },
+  'apps/DaemonSet': { actor: 'daemonset-controller', compare: daemonSetState },
+  'apps/Deployment': { actor: 'deployment-controller', compare: deploymentState },
+  'apps/ReplicaSet': { actor: 'replicaset-controller', compare: replicaSetState },
+  'apps/StatefulSet': { actor: 'statefulset-controller', compare: statefulSetState },
+  'autoscaling/HorizontalPodAutoscaler': {
+    actor: 'horizontal-pod-autoscaler',
+    compare: autoscalerState,
+  },
+  'batch/CronJob': { actor: 'cronjob-controller', compare: cronJobState },
+  'batch/Job': { actor: 'job-controller', compare: jobState },
 }
 
 /** Undefined for other kinds, and for an object that isn't stored. */
@@ -73,7 +76,7 @@ const isActive = (pod: Pod) => !pod.metadata.deletionTimestamp && !isPodTerminal
 const podsOf = (session: Session, owner: KubeObject) =>
   ownedDirectly(session, owner).filter((object): object is Pod => object.kind === 'Pod')
 
-function podGap(set: Workload, pods: readonly Pod[], { wanted = 1, old = 0 }): Gap {
+function podState(set: Workload, pods: readonly Pod[], { wanted = 1, old = 0 }): ComparedState {
   const count = pods.filter(isActive).length
   const isEqual = count === wanted && old === 0
   return {
@@ -86,32 +89,36 @@ function podGap(set: Workload, pods: readonly Pod[], { wanted = 1, old = 0 }): G
   }
 }
 
-function replicaSetGap(set: ReplicaSet, session: Session): Gap {
-  return podGap(set, podsOf(session, set), { wanted: set.spec.replicas })
+function replicaSetState(set: ReplicaSet, session: Session): ComparedState {
+  return podState(set, podsOf(session, set), { wanted: set.spec.replicas })
 }
 
-function statefulSetGap(set: StatefulSet, session: Session): Gap {
+function statefulSetState(set: StatefulSet, session: Session): ComparedState {
   const pods = podsOf(session, set)
   const revision = set.status?.updateRevision
   const isOld = (pod: Pod) => pod.metadata.labels?.['controller-revision-hash'] !== revision
   const old = revision ? pods.filter(isActive).filter(isOld).length : 0
-  return podGap(set, pods, { wanted: set.spec.replicas, old })
+  return podState(set, pods, { wanted: set.spec.replicas, old })
 }
 
 /** Only the controller computes which nodes are eligible. */
-function daemonSetGap(set: DaemonSet, session: Session, { isRunning }: ControllerFacts): Gap {
+function daemonSetState(
+  set: DaemonSet,
+  session: Session,
+  { isRunning }: ControllerFacts,
+): ComparedState {
   const pods = podsOf(session, set)
   const { desiredNumberScheduled: wanted, observedGeneration } = set.status
   if (!isRunning || observedGeneration !== set.metadata.generation) {
-    return { wanted: ['1 pod', 'per eligible node'], seen: podGap(set, pods, {}).seen, pods }
+    return { wanted: ['1 pod', 'per eligible node'], seen: podState(set, pods, {}).seen, pods }
   }
   const old = set.status.currentNumberScheduled - (set.status.updatedNumberScheduled ?? 0)
-  const gap = podGap(set, pods, { wanted, old })
-  return { ...gap, wanted: [gap.wanted[0], '1 per eligible node'] }
+  const compared = podState(set, pods, { wanted, old })
+  return { ...compared, wanted: [compared.wanted[0], '1 per eligible node'] }
 }
 
 /** The Deployment controller compares the sizes of ReplicaSets, not pods. */
-function deploymentGap(deployment: Deployment, session: Session): Gap {
+function deploymentState(deployment: Deployment, session: Session): ComparedState {
   const { replicas = 1, template, paused } = deployment.spec
   let [current, old] = [0, 0]
   for (const { kind, spec } of ownedDirectly(session, deployment) as ReplicaSet[]) {
@@ -128,7 +135,7 @@ function deploymentGap(deployment: Deployment, session: Session): Gap {
   }
 }
 
-function jobGap(job: Job, session: Session): Gap {
+function jobState(job: Job, session: Session): ComparedState {
   const { completions = 1, parallelism = 1, suspend } = job.spec
   const pods = podsOf(session, job)
   const present = pods.filter(({ status }) => status.phase === 'Succeeded').length
@@ -154,18 +161,18 @@ export function agoText(age: number | undefined): string {
   return age < SECOND ? 'just now' : `${durationText(age - (age % SECOND))} ago`
 }
 
-function cronJobGap({ spec, status }: CronJob, session: Session): Gap {
+function cronJobState({ spec, status }: CronJob, session: Session): ComparedState {
   return {
     wanted: spec.suspend ? ['No Job', 'suspended'] : [spec.schedule, 'a Job on schedule'],
     seen: [agoText(ageOf(session, status?.lastScheduleTime)), 'last Job'],
   }
 }
 
-function autoscalerGap(
+function autoscalerState(
   hpa: HorizontalPodAutoscaler,
   session: Session,
   { report }: ControllerFacts,
-): Gap {
+): ComparedState {
   const { minReplicas = 1, maxReplicas } = hpa.spec
   const replicas = (scaleTargetOf(session, hpa) as Deployment | undefined)?.spec?.replicas
   const bounds = `${minReplicas} to ${maxReplicas}`
@@ -192,7 +199,7 @@ function autoscalerGap(
   }
 }
 
-function nodeGap(node: Node, session: Session): Gap {
+function nodeState(node: Node, session: Session): ComparedState {
   const lease = session.cluster.leases.get(`kube-node-lease/${node.metadata.name}`)?.spec
   const age = ageOf(session, lease?.renewTime)
   // A kubelet renews its Lease four times per duration, so at half of it a renewal is missing.
@@ -204,7 +211,7 @@ function nodeGap(node: Node, session: Session): Gap {
   }
 }
 
-function claimGap({ spec, status }: PersistentVolumeClaim): Gap {
+function claimState({ spec, status }: PersistentVolumeClaim): ComparedState {
   return {
     wanted: ['Bound', `to a volume of ${spec.resources?.requests?.storage}`],
     seen: [status?.phase ?? 'Pending', spec.volumeName],
