@@ -1,12 +1,14 @@
 import { EVENTS, PODS } from '../../api/resources'
 import type { Story } from '../../lab/explanations/story'
-import { useGap } from '../kinds/cluster/visibility'
+import { useBlindSpot } from '../kinds/cluster/visibility'
 
 /** The note above a story of a real cluster: that it is inferred, and why steps may be missing. */
 export function InferenceNote({ story }: { readonly story: Story }) {
   const namespace = story.rows.at(-1)?.object?.namespace || undefined
-  const gaps = [useGap(EVENTS, namespace), useGap(PODS, namespace)].filter(Boolean)
-  const missing = gaps.length > 0 ? [...gaps, 'Some steps are therefore missing.'] : []
+  const blindSpots = [useBlindSpot(EVENTS, namespace), useBlindSpot(PODS, namespace)].filter(
+    Boolean,
+  )
+  const missing = blindSpots.length > 0 ? [...blindSpots, 'Some steps are therefore missing.'] : []
   return (
     <p className="follow-inferred" data-testid="follow-inferred">
       <b>Inferred</b> from owner references and Events, because a real cluster records no causes.{' '}

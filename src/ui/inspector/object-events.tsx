@@ -1,6 +1,6 @@
 import type { Event } from '../../api/generated/core-v1'
 import { EVENTS } from '../../api/resources'
-import { useGap } from '../kinds/cluster/visibility'
+import { useBlindSpot } from '../kinds/cluster/visibility'
 import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'
 import { useDerived } from '../session/sources/hooks'
@@ -34,8 +34,8 @@ export function ObjectEvents({ kind, name, namespace }: Props) {
       ),
     [cluster, kind, name, namespace],
   )
-  const gap = useGap(EVENTS, namespace)
-  if (events.length === 0) return <Hint>{gap ?? 'No events'}</Hint>
+  const blindSpot = useBlindSpot(EVENTS, namespace)
+  if (events.length === 0) return <Hint>{blindSpot ?? 'No events'}</Hint>
   return (
     <div data-testid="events">
       <ExpandableList items={events} what="events" className="space-y-1.5">

@@ -14,7 +14,7 @@ import {
 } from '../../api/rbac/policy'
 import { CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES } from '../../api/resources'
 import { Button } from '../base/controls/button'
-import { useGap } from '../kinds/cluster/visibility'
+import { useBlindSpot } from '../kinds/cluster/visibility'
 import { Explanation } from '../marks/explanation'
 import { useCapability } from '../session/capabilities'
 import { subjectOf, typedKeyOf } from '../session/objects/object-path'
@@ -42,18 +42,18 @@ export function Permissions({ object }: { readonly object: KubeObject }) {
 }
 
 /** Returns why the page may lack a binding or role that applies. Undefined if it has them all. */
-function useRbacGap(namespace: string | undefined): string | undefined {
-  const gaps = [
-    useGap(ROLEBINDINGS, namespace),
-    useGap(ROLES, namespace),
-    useGap(CLUSTERROLEBINDINGS),
-    useGap(CLUSTERROLES),
+function useRbacBlindSpot(namespace: string | undefined): string | undefined {
+  const blindSpots = [
+    useBlindSpot(ROLEBINDINGS, namespace),
+    useBlindSpot(ROLES, namespace),
+    useBlindSpot(CLUSTERROLEBINDINGS),
+    useBlindSpot(CLUSTERROLES),
   ]
-  return gaps.find(Boolean)
+  return blindSpots.find(Boolean)
 }
 
 function AccountPermissions({ object, policy, bindings }: Props<KubeObject>) {
-  const gap = useRbacGap(undefined)
+  const blindSpot = useRbacBlindSpot(undefined)
   const user = serviceAccountUser(object.metadata.namespace ?? '', object.metadata.name)
   const namespaces = new Set(bindings.map(({ metadata }) => metadata.namespace ?? ''))
   const own = [...namespaces]
@@ -72,9 +72,9 @@ function AccountPermissions({ object, policy, bindings }: Props<KubeObject>) {
           </div>
         ))}
         <Hint>
-          {gap && `This may be incomplete. ${gap} `}
+          {blindSpot && `This may be incomplete. ${blindSpot} `}
           <Explanation>
-            {!gap && own.length === 0 && 'No binding names this ServiceAccount. '}
+            {!blindSpot && own.length === 0 && 'No binding names this ServiceAccount. '}
           </Explanation>
           By default, every account can read API discovery and review its own access.
         </Hint>
@@ -85,7 +85,7 @@ function AccountPermissions({ object, policy, bindings }: Props<KubeObject>) {
 
 function RoleDetails({ object, policy, bindings }: Props<ClusterRole>) {
   const key = typedKeyOf(object)
-  const gap = useRbacGap(object.metadata.namespace)
+  const blindSpot = useRbacBlindSpot(object.metadata.namespace)
   const users = bindings.filter((binding) => {
     const role = roleOf(policy, binding)
     return role && typedKeyOf(role) === key
@@ -98,9 +98,9 @@ function RoleDetails({ object, policy, bindings }: Props<ClusterRole>) {
           <Hint>A controller collects these rules from the ClusterRoles with matching labels.</Hint>
         )}
       </Section>
-      <Section title={gap ? 'Bound by' : `Bound by (${users.length})`}>
-        {gap && <Hint>This may be incomplete. {gap}</Hint>}
-        {!gap && users.length === 0 && (
+      <Section title={blindSpot ? 'Bound by' : `Bound by (${users.length})`}>
+        {blindSpot && <Hint>This may be incomplete. {blindSpot}</Hint>}
+        {!blindSpot && users.length === 0 && (
           <Explanation>
             <Hint>No binding refers to this role, so it has no effect.</Hint>
           </Explanation>
@@ -179,8 +179,8 @@ function SubjectLine({
 function BoundRules({ policy, binding }: { readonly policy: Policy; readonly binding: Binding }) {
   const role = roleOf(policy, binding)
   const { kind, name } = binding.roleRef
-  const gap = useGap(kind === 'Role' ? ROLES : CLUSTERROLES, binding.metadata.namespace)
-  if (!role && gap) return <Hint>{`What the ${kind} ${name} allows. ${gap}`}</Hint>
+  const blindSpot = useBlindSpot(kind === 'Role' ? ROLES : CLUSTERROLES, binding.metadata.namespace)
+  if (!role && blindSpot) return <Hint>{`What the ${kind} ${name} allows. ${blindSpot}`}</Hint>
   if (!role) return <Hint>{`Nothing, because the ${kind} ${name} doesn't exist.`}</Hint>
   if (!binding.metadata.namespace) return <Rules rules={role.rules ?? []} />
   return (

@@ -8,7 +8,7 @@ import { Button } from '../base/controls/button'
 import { showRequestTrace } from '../commands/connection-test'
 import { requestText, sendServiceRequest } from '../commands/service-request'
 import { viewsOf } from '../kinds/cluster/views'
-import { useGap } from '../kinds/cluster/visibility'
+import { useBlindSpot } from '../kinds/cluster/visibility'
 import { Explanation } from '../marks/explanation'
 import { Needs } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
@@ -105,7 +105,7 @@ function Endpoints({ serviceKey }: { readonly serviceKey: string }) {
     () => derive([views.endpoints], () => views.endpoints.get().get(serviceKey) ?? []),
     [views, serviceKey],
   )
-  if (useGap(ENDPOINTSLICES, splitKey(serviceKey).namespace)) return null
+  if (useBlindSpot(ENDPOINTSLICES, splitKey(serviceKey).namespace)) return null
   return (
     <Section title={`Endpoints (${endpoints.length})`}>
       {endpoints.length === 0 && (

@@ -150,6 +150,6 @@ export function plannedSteps(object: KubeObject, related: RelatedObjects): reado
   if (object.metadata.deletionTimestamp && object.kind !== 'Pod') {
     return ['It is removed when no finalizer is left.']
   }
-  if (related.gap) return []
+  if (related.blindSpot) return []
   return kindOf(object).next?.(object, related) ?? []
 }

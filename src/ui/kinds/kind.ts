@@ -68,7 +68,7 @@ export interface RelatedObjects {
   /** True for a real cluster, whose components' flags and add-ons are unknown. */
   readonly isInferred?: boolean | undefined
   /** Why `pods`, `owned` or `endpoints` may be incomplete. Undefined if they are complete. */
-  readonly gap?: string | undefined
+  readonly blindSpot?: string | undefined
   readonly now: number
   /** The date of virtual time 0, in milliseconds since 1970. */
   readonly epochMs: number

@@ -1,7 +1,7 @@
 import { PODS } from '../../api/resources'
 import { isEmbedded } from '../base/modes/embedded'
 import { viewsOf } from '../kinds/cluster/views'
-import { useGap } from '../kinds/cluster/visibility'
+import { useBlindSpot } from '../kinds/cluster/visibility'
 import { supports } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'
@@ -32,13 +32,13 @@ export function useEmptyText(): string {
   const { count } = useCells().podIndex
   const { model, layout } = useStageContext()
   const { chips, tiers } = layout
-  const podGap = useGap(PODS)
+  const podBlindSpot = useBlindSpot(PODS)
   const { pods } = session.cluster
   const hasPods = useDerived(() => derive([pods], () => pods.all().length > 0), [pods])
   if (count > 0 || chips.size > 0 || tiers) return ''
   if (!supports(session, 'setup')) {
     if (hasPods) return 'Only system pods. To see them, choose “Show system objects” in the menu.'
-    return podGap ? '' : 'No pods.'
+    return podBlindSpot ? '' : 'No pods.'
   }
   if (!ready) return ''
   if (isInLesson || isEmbedded || workshopProgressOf(session.page)) return 'No pods yet.'

@@ -9,7 +9,7 @@ import { focusOf, isInFocus } from '../kinds/cluster/focus'
 import { lazyKinds } from '../kinds/cluster/lazy-kinds'
 import { lazyStorage } from '../kinds/cluster/lazy-storage'
 import { reportedComponentsOn, viewsOf } from '../kinds/cluster/views'
-import { gapOf } from '../kinds/cluster/visibility'
+import { blindSpotOf } from '../kinds/cluster/visibility'
 import type { ComponentId } from '../kinds/machine/component-catalog'
 import { orphanNodesOf } from '../kinds/machine/orphan-nodes'
 import { byAge } from '../kinds/objects/by-age'
@@ -144,7 +144,7 @@ function openViews(session: Session, showSystem: boolean): StageViews {
   const dns = derive([cluster.services, cluster.access, focus], () => {
     const service = cluster.services.get(DNS_SERVICE)
     const isShown = service && isInFocus(focus.get(), service) !== false
-    return isShown && !gapOf(session, ENDPOINTSLICES, 'kube-system') ? DNS_SERVICE : ''
+    return isShown && !blindSpotOf(session, ENDPOINTSLICES, 'kube-system') ? DNS_SERVICE : ''
   })
   const { ingresses, gateways } = cluster
   const entryPoints = derive<readonly string[]>([ingresses, gateways, focus], () =>
@@ -241,7 +241,10 @@ function needsMeters(session: Session, machines: Derived<MachinesModel>): Derive
   const { pods, access } = session.cluster
   const hasRequests = derive(
     [pods, access],
-    () => !gapOf(session, PODS) && !gapOf(session, NODES) && pods.all().some(isOwnPodWithRequests),
+    () =>
+      !blindSpotOf(session, PODS) &&
+      !blindSpotOf(session, NODES) &&
+      pods.all().some(isOwnPodWithRequests),
   )
   const hasLoad = workerLoad(session, machines)
   return derive([hasRequests, hasLoad], () => hasRequests.get() || hasLoad.get())

@@ -22,8 +22,8 @@ import { useValue } from '../session/sources/hooks'
 import { sameSubject } from '../session/subject'
 import { select, uiStore } from '../session/view/ui-state'
 import { Age } from './age'
+import { blindSpotsText } from './blind-spots'
 import type { Column as ColumnData, TableName } from './columns'
-import { gapsText } from './gaps'
 import { openContextMenu, openMenuAt } from './open-menu'
 import { type Row as RowData, sortRows } from './rows'
 
@@ -68,9 +68,11 @@ interface Props {
 export const DataTable = memo(function DataTable({ table, label, columns, rows, kinds }: Props) {
   const page = usePage()
   const access = useValue(useSession().cluster.access)
-  const gaps = gapsText(access, kinds)
+  const blindSpots = blindSpotsText(access, kinds)
   const advice = useCapability('lessons') ? EMPTY_ADVICE[table] : undefined
-  const emptyText = gaps ? 'Nothing is visible.' : [EMPTY_TEXT[table], advice].join(' ').trim()
+  const emptyText = blindSpots
+    ? 'Nothing is visible.'
+    : [EMPTY_TEXT[table], advice].join(' ').trim()
   const [sort, setSort] = useState(
     table === 'events' || table === 'history' ? NEWEST_FIRST : BY_NAME,
   )
@@ -96,12 +98,12 @@ export const DataTable = memo(function DataTable({ table, label, columns, rows, 
       className="flex min-h-0 flex-1 flex-col"
       onContextMenu={(event) => openContextMenu(page, event, (id) => byId.get(id)?.subject)}
     >
-      {gaps && (
+      {blindSpots && (
         <p
           className="border-b border-line px-3 py-1.5 text-[13px] text-muted"
           data-testid="table-gaps"
         >
-          {gaps}
+          {blindSpots}
         </p>
       )}
       <Virtualizer layout={TableLayout} layoutOptions={{ rowHeight: 32, headingHeight: 32 }}>

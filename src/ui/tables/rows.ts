@@ -31,9 +31,9 @@ import type { Session } from '../session/owners/session'
 import type { Subject } from '../session/subject'
 import { spoilersOf } from '../session/teaching/spoilers'
 import type { FilterValues } from '../session/view/filter-state'
+import { blindSpotWord } from './blind-spots'
 import { columnsOf, type TableName } from './columns'
 import { diskRows } from './disk-rows'
-import { gapWord } from './gaps'
 import { relationRows, requestRows } from './graph-rows'
 import { etcdMark, nodeMark, podMark, powerMark, ROLES } from './marks-of'
 import { workloadsOf } from './workloads'
@@ -115,7 +115,7 @@ function machineRows(session: Session, options: TableOptions): readonly Row[] {
   const podsByNode = viewsOf(session).podsByNode.get()
   const etcd = new Map(lab.etcd.map((member) => [member.machine, member]))
   const text = filter.text.trim().toLowerCase()
-  const nodesGap = gapWord(session, NODES)
+  const nodesBlindSpot = blindSpotWord(session, NODES)
   return lab.machines
     .filter(({ id, role }) => {
       return !(areMastersHidden && role === 'master') && id.toLowerCase().includes(text)
@@ -133,9 +133,9 @@ function machineRows(session: Session, options: TableOptions): readonly Row[] {
         cells: inOrder({
           // A real cluster's machines are already in natural order.
           name: { text: machine.id, ...(lab.isInferred && { sort: index }) },
-          role: nodesGap ? undefined : { text: ROLES[machine.role] },
+          role: nodesBlindSpot ? undefined : { text: ROLES[machine.role] },
           power: { mark: powerMark(view) },
-          node: readyMark ? { mark: readyMark } : { text: nodesGap ?? '–' },
+          node: readyMark ? { mark: readyMark } : { text: nodesBlindSpot ?? '–' },
           etcd: member ? { mark: etcdMark(member.role, member.term) } : { text: '–' },
           version: { text: kubeletVersionOf(node) || '–' },
           ...(node && timeCells(session, node)),
@@ -158,7 +158,7 @@ function loadCells(session: Session, node: Node | undefined, pods: readonly Pod[
     text: node && `${bound}${format(requested)} of ${format(total)}`,
     sort: requested,
   })
-  const hasPods = node !== undefined || gapWord(session, NODES) !== undefined
+  const hasPods = node !== undefined || blindSpotWord(session, NODES) !== undefined
   return {
     pods: hasPods ? { text: `${bound}${pods.length}`, sort: pods.length } : undefined,
     cpu: requestsCell(cpuMilli, cpuMilliTotal, cpuText),
@@ -248,8 +248,8 @@ function timeCells(session: Session, { metadata }: KubeObject): { readonly [id: 
 
 /** Returns the mark for a Service's endpoints, or for the reason why they aren't visible. */
 export function endpointsMark(session: Session, service: Service): Mark {
-  const gap = gapWord(session, ENDPOINTSLICES, service.metadata.namespace)
-  if (gap) return { sign: 'minus', tone: 'grey', word: gap }
+  const blindSpot = blindSpotWord(session, ENDPOINTSLICES, service.metadata.namespace)
+  if (blindSpot) return { sign: 'minus', tone: 'grey', word: blindSpot }
   const endpoints = viewsOf(session).endpoints.get().get(keyOf(service)) ?? []
   const word = endpointsText(endpoints)
   const stuck = stuckText(entryFor(diagnosisOf(session).get(), service))

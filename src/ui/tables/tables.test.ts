@@ -11,7 +11,7 @@ import type { Session } from '../session/owners/session'
 import { sessionWith } from '../session/owners/session-fixture'
 import { MutableSource } from '../session/sources/mutable-source'
 import { emptyFilter } from '../session/view/filter-state'
-import { gapsText, TABLE_KINDS } from './gaps'
+import { blindSpotsText, TABLE_KINDS } from './blind-spots'
 import { type Row, rowsOf, sortRows, type TableOptions } from './rows'
 import { type Branch, treeOf } from './tree-model'
 
@@ -249,7 +249,7 @@ describe('a real cluster with a limited user', () => {
     const [machine] = rowsOf(session, 'machines', options)
     expect(texts(machine)?.slice(0, 6)).toEqual(['worker-1', 'forbidden', '–', '–', '–', '≥ 1'])
     expect(texts(rowsOf(session, 'services', options)[0])?.[2]).toBe('forbidden')
-    expect(gapsText(access, TABLE_KINDS.workloads)).toBe(
+    expect(blindSpotsText(access, TABLE_KINDS.workloads)).toBe(
       'Listing replicasets and jobs is forbidden.',
     )
   })

@@ -8,7 +8,7 @@ import { objectMatcher, podMatcher } from '../kinds/cluster/matcher'
 import { managerName } from '../kinds/cluster/provider'
 import { shownMachineView, shownPodView } from '../kinds/cluster/symptoms'
 import { reportedComponentsOn, viewsOf } from '../kinds/cluster/views'
-import { gapOf } from '../kinds/cluster/visibility'
+import { blindSpotOf } from '../kinds/cluster/visibility'
 import { type ComponentView, componentViews, localComponents } from '../kinds/machine/components'
 import { quorumText } from '../kinds/machine/etcd'
 import type { MachineView } from '../kinds/machine/state'
@@ -23,7 +23,7 @@ import { customKindFor, subjectOf } from '../session/objects/object-path'
 import type { Session } from '../session/owners/session'
 import type { Subject } from '../session/subject'
 import { spoilersOf } from '../session/teaching/spoilers'
-import { gapWord, TABLE_KINDS } from './gaps'
+import { blindSpotWord, TABLE_KINDS } from './blind-spots'
 import {
   componentMark,
   containerMark,
@@ -142,9 +142,9 @@ function machineMarks(view: MachineView): Mark[] {
 
 /** Formats the number of pods that the page has, of a namespace or else of any. */
 function podCountText(session: Session, count: number, namespace?: string): string {
-  const gap = gapWord(session, PODS, namespace)
-  if (!gap) return formatCount(count, 'pod')
-  return count > 0 ? formatCount(count, 'visible pod') : `pods ${gap}`
+  const blindSpot = blindSpotWord(session, PODS, namespace)
+  if (!blindSpot) return formatCount(count, 'pod')
+  return count > 0 ? formatCount(count, 'visible pod') : `pods ${blindSpot}`
 }
 
 /** Returns the number of external etcd machines; 0 if etcd runs on the masters. */
@@ -223,7 +223,7 @@ function workers(session: Session, options: TableOptions, tree: TreeBuilder): Br
     const row = {
       id: 'workers',
       title: 'Workers',
-      detail: gapOf(session, NODES),
+      detail: blindSpotOf(session, NODES),
       size: machines.length,
     }
     return tree.branch(row, () => tree.paginate('workers', machines, branch))
@@ -323,7 +323,7 @@ function namespaces(session: Session, options: TableOptions, tree: TreeBuilder):
     {
       id: 'namespaces',
       title: 'Namespaces',
-      detail: gapOf(session, PODS) ?? gapOf(session, NAMESPACES),
+      detail: blindSpotOf(session, PODS) ?? blindSpotOf(session, NAMESPACES),
       size: shown.length,
     },
     () => {
@@ -390,10 +390,10 @@ function namespaceBranch(
     !ownerIds.has(id) && isInside(pods[0]!) ? pods : [],
   )
   const size = owners.length + bare.length
-  const gap = [PODS, ...TABLE_KINDS.workloads]
-    .map((kind) => gapWord(session, kind, name))
+  const blindSpot = [PODS, ...TABLE_KINDS.workloads]
+    .map((kind) => blindSpotWord(session, kind, name))
     .find(Boolean)
-  const detail = size === 0 ? (gap ?? 'empty') : undefined
+  const detail = size === 0 ? (blindSpot ?? 'empty') : undefined
   return tree.branch({ id: `namespace:${name}`, title: name, detail, size }, () => [
     ...owners.map(({ object, kind, mark }) => {
       const id = `${kind} ${keyOf(object)}`
@@ -423,7 +423,12 @@ function services(session: Session, options: TableOptions, tree: TreeBuilder): B
     .filter((service) => isShown(service, options) && matches(service, 'Service'))
   const endpoints = viewsOf(session).endpoints.get()
   return tree.branch(
-    { id: 'services', title: 'Services', detail: gapOf(session, SERVICES), size: shown.length },
+    {
+      id: 'services',
+      title: 'Services',
+      detail: blindSpotOf(session, SERVICES),
+      size: shown.length,
+    },
     () =>
       tree.paginate('services', shown, (service) => {
         const key = keyOf(service)

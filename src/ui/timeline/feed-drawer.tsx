@@ -15,7 +15,7 @@ import { clockText } from '../base/time'
 import { formatCount, pluralize } from '../base/words'
 import { StoryButton } from '../commands/story-button'
 import type { ActivityItem } from '../kinds/activity/item'
-import { useGap } from '../kinds/cluster/visibility'
+import { useBlindSpot } from '../kinds/cluster/visibility'
 import { useCapability } from '../session/capabilities'
 import { usePage } from '../session/owners/contexts'
 import { showDetails } from '../session/view/ui-state'
@@ -73,7 +73,7 @@ function FeedBar({ count, follows, onFollow, onCopy }: FeedBarProps) {
   const set = viewStore.use((state) => state.set)
   // Without a recorded run, no write is known to be the user's.
   const hasInputs = useCapability('runs')
-  const gap = useGap(EVENTS)
+  const blindSpot = useBlindSpot(EVENTS)
   const kinds = markKinds.filter((mark) => hasInputs || mark !== 'you')
   return (
     <div className="flex min-h-9 shrink-0 flex-wrap items-center gap-2 px-3 py-1 text-[13px]">
@@ -102,7 +102,7 @@ function FeedBar({ count, follows, onFollow, onCopy }: FeedBarProps) {
       </select>
       <span className="text-muted tabular-nums" role="status">
         {formatCount(count, 'line')}
-        {gap && (kind === undefined || kind === 'warning') && `. ${gap}`}
+        {blindSpot && (kind === undefined || kind === 'warning') && `. ${blindSpot}`}
       </span>
       <Button icon={Copy} className="ml-auto h-7" onClick={onCopy}>
         Copy transcript

@@ -3,7 +3,12 @@ import type { ResourceRef } from '../../../api/object'
 import { DEPLOYMENTS, EVENTS, LEASES, NODES, PODS, SECRETS } from '../../../api/resources'
 import type { Attachment } from '../../../lab/host/attachment'
 import { type AccessByKind, accessKeyOf, type KindAccess } from '../../session/objects/kind-access'
-import { accessGaps, connectionProblem, gapsSummary, visibleNamespaces } from './banner-text'
+import {
+  blindSpotsSummary,
+  connectionProblem,
+  findBlindSpots,
+  visibleNamespaces,
+} from './banner-text'
 
 function accessOf(...kinds: readonly (readonly [ResourceRef, KindAccess])[]): AccessByKind {
   return Object.fromEntries(
@@ -33,7 +38,7 @@ it('names the namespaces that RBAC leaves, and otherwise those of --namespace', 
   expect(visibleNamespaces(attachment, {})).toEqual(['shop', 'web'])
 })
 
-describe('accessGaps', () => {
+describe('findBlindSpots', () => {
   it('groups kinds by reason, the forbidden ones first', () => {
     const access = accessOf(
       [SECRETS, { state: 'skipped' }],
@@ -43,18 +48,21 @@ describe('accessGaps', () => {
       [EVENTS, { state: 'loading' }],
       [DEPLOYMENTS, onlyIn('shop')],
     )
-    const gaps = accessGaps(access, ['shop', 'web'])
-    expect(gaps.map(({ resources }) => resources)).toEqual([
+    const blindSpots = findBlindSpots(access, ['shop', 'web'])
+    expect(blindSpots.map(({ resources }) => resources)).toEqual([
       ['leases.coordination.k8s.io', 'nodes'],
       ['secrets'],
       ['deployments.apps'],
     ])
-    expect(gapsSummary(gaps)).toBe('2 kinds forbidden, 2 incomplete')
+    expect(blindSpotsSummary(blindSpots)).toBe('2 kinds forbidden, 2 incomplete')
   })
 
   it('reports a kind with limited namespaces if the banner names none', () => {
-    const gaps = accessGaps(accessOf([PODS, { state: 'listed' }], [SECRETS, onlyIn('shop')]), [])
-    expect(gaps).toEqual([{ reason: 'Listed only in shop.', resources: ['secrets'] }])
-    expect(gapsSummary(gaps)).toBe('1 kind incomplete')
+    const blindSpots = findBlindSpots(
+      accessOf([PODS, { state: 'listed' }], [SECRETS, onlyIn('shop')]),
+      [],
+    )
+    expect(blindSpots).toEqual([{ reason: 'Listed only in shop.', resources: ['secrets'] }])
+    expect(blindSpotsSummary(blindSpots)).toBe('1 kind incomplete')
   })
 })

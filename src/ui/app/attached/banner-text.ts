@@ -52,7 +52,7 @@ export function visibleNamespaces(attachment: Attachment, access: AccessByKind):
 }
 
 /** Kinds that the page can't show completely, for the same reason. */
-export interface AccessGap {
+export interface BlindSpot {
   readonly reason: string
   /** The kinds as kubectl names them, sorted: `deployments.apps`. */
   readonly resources: readonly string[]
@@ -83,10 +83,10 @@ const resourceName = ({ resource, group }: ResourceRef) =>
   group === '' ? resource : `${resource}.${group}`
 
 /** Groups the incomplete kinds by reason, the forbidden ones first. */
-export function accessGaps(
+export function findBlindSpots(
   access: AccessByKind,
   namespaces: readonly string[],
-): readonly AccessGap[] {
+): readonly BlindSpot[] {
   const byReason = new Map<string, string[]>([[FORBIDDEN, []]])
   for (const kind of Object.values(access)) {
     const reason = reasonOf(kind, namespaces)
@@ -97,10 +97,10 @@ export function accessGaps(
     .map(([reason, resources]) => ({ reason, resources: resources.sort() }))
 }
 
-/** Returns `3 kinds forbidden, 1 incomplete`. Empty if there are no gaps. */
-export function gapsSummary(gaps: readonly AccessGap[]): string {
-  const forbidden = gaps.find(({ reason }) => reason === FORBIDDEN)?.resources.length ?? 0
-  const others = gaps.flatMap(({ resources }) => resources).length - forbidden
+/** Returns `3 kinds forbidden, 1 incomplete`. Empty if there are none. */
+export function blindSpotsSummary(blindSpots: readonly BlindSpot[]): string {
+  const forbidden = blindSpots.find(({ reason }) => reason === FORBIDDEN)?.resources.length ?? 0
+  const others = blindSpots.flatMap(({ resources }) => resources).length - forbidden
   if (forbidden === 0) return others === 0 ? '' : `${formatCount(others, 'kind')} incomplete`
   return `${formatCount(forbidden, 'kind')} forbidden${others > 0 ? `, ${others} incomplete` : ''}`
 }

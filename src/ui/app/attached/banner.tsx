@@ -19,7 +19,12 @@ import type { AccessByKind } from '../../session/objects/kind-access'
 import { usePage } from '../../session/owners/contexts'
 import { useValue } from '../../session/sources/hooks'
 import { openDialog } from '../../session/view/ui-state'
-import { accessGaps, connectionProblem, gapsSummary, visibleNamespaces } from './banner-text'
+import {
+  blindSpotsSummary,
+  connectionProblem,
+  findBlindSpots,
+  visibleNamespaces,
+} from './banner-text'
 
 const AccessDialog = lazyComponent(() => import('./access-dialog'))
 
@@ -94,14 +99,16 @@ interface AccessButtonProps {
 
 function AccessButton({ access, namespaces }: AccessButtonProps) {
   const [isOpen, setIsOpen] = useState(false)
-  const gaps = accessGaps(access, namespaces)
-  if (gaps.length === 0) return null
+  const blindSpots = findBlindSpots(access, namespaces)
+  if (blindSpots.length === 0) return null
   return (
     <>
       <Button aria-haspopup="dialog" data-testid="attach-access" onClick={() => setIsOpen(true)}>
-        <EyeOff size={13} aria-hidden /> {gapsSummary(gaps)}
+        <EyeOff size={13} aria-hidden /> {blindSpotsSummary(blindSpots)}
       </Button>
-      <Suspense>{isOpen && <AccessDialog gaps={gaps} onClose={() => setIsOpen(false)} />}</Suspense>
+      <Suspense>
+        {isOpen && <AccessDialog blindSpots={blindSpots} onClose={() => setIsOpen(false)} />}
+      </Suspense>
     </>
   )
 }

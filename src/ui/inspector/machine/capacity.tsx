@@ -1,7 +1,7 @@
 import type { Node } from '../../../api/generated/core-v1'
 import { PODS } from '../../../api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
-import { useGap } from '../../kinds/cluster/visibility'
+import { useBlindSpot } from '../../kinds/cluster/visibility'
 import { noMetricsText, RESOURCE_NAMES, usageText } from '../../kinds/load/usage'
 import { allocationOf, amountText } from '../../kinds/machine/capacity'
 import { Explanation } from '../../marks/explanation'
@@ -27,8 +27,8 @@ export function Capacity({ node }: { readonly node: Node }) {
   const metrics = useNodeMetrics(name)
   const noSample = noMetricsText(metrics, useCapability('xray'))
   const used = metrics.samples.get(name)
-  const gap = useGap(PODS)
-  const others = Object.keys(gap ? {} : requested).filter(
+  const blindSpot = useBlindSpot(PODS)
+  const others = Object.keys(blindSpot ? {} : requested).filter(
     (resource) => !(resource in RESOURCE_NAMES),
   )
   return (
@@ -40,7 +40,7 @@ export function Capacity({ node }: { readonly node: Node }) {
           return (
             <div key={resource}>
               <Heading name={RESOURCE_NAMES[resource]} total={text(total)} />
-              {!gap && (
+              {!blindSpot && (
                 <Share
                   kind="requested"
                   value={requested[resource] ?? 0}
@@ -62,8 +62,8 @@ export function Capacity({ node }: { readonly node: Node }) {
             </div>
           )
         })}
-        <Heading name="Pods" total={gap ? `${podsMax}` : `${pods} of ${podsMax}`} />
-        {gap && <Hint>The requests are unknown. {gap}</Hint>}
+        <Heading name="Pods" total={blindSpot ? `${podsMax}` : `${pods} of ${podsMax}`} />
+        {blindSpot && <Hint>The requests are unknown. {blindSpot}</Hint>}
         <Explanation>
           <Hint>{used ? 'The scheduler counts requests, not usage.' : noSample}</Hint>
         </Explanation>

@@ -1,6 +1,6 @@
 import { PODS } from '../../../api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
-import { useGap } from '../../kinds/cluster/visibility'
+import { useBlindSpot } from '../../kinds/cluster/visibility'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
 import { useDerived } from '../../session/sources/hooks'
@@ -14,10 +14,10 @@ export function NodePods({ id }: { readonly id: string }) {
     () => derive([views.podsByNode], () => views.podsByNode.get().get(id) ?? []),
     [views, id],
   )
-  const gap = useGap(PODS)
+  const blindSpot = useBlindSpot(PODS)
   return (
-    <Section title={gap ? 'Visible pods' : `Pods (${pods.length})`}>
-      {(gap || pods.length === 0) && <Hint>{gap ?? 'No pods'}</Hint>}
+    <Section title={blindSpot ? 'Visible pods' : `Pods (${pods.length})`}>
+      {(blindSpot || pods.length === 0) && <Hint>{blindSpot ?? 'No pods'}</Hint>}
       <ObjectList objects={pods} what="pods" />
     </Section>
   )

@@ -3,7 +3,7 @@ import { serviceSelects } from '../../../api/machinery/service-selector'
 import { keyOf } from '../../../api/object'
 import { SERVICES } from '../../../api/resources'
 import { durationText, microsOf } from '../../base/time'
-import { useGap } from '../../kinds/cluster/visibility'
+import { useBlindSpot } from '../../kinds/cluster/visibility'
 import { pod as kind } from '../../kinds/pod/pod'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
@@ -39,8 +39,8 @@ function Services({ pod }: { readonly pod: Pod }) {
       ),
     [cluster, pod],
   )
-  const gap = useGap(SERVICES, pod.metadata.namespace)
-  if (services.length === 0) return gap ? 'unknown' : 'none'
+  const blindSpot = useBlindSpot(SERVICES, pod.metadata.namespace)
+  if (services.length === 0) return blindSpot ? 'unknown' : 'none'
   return services.map((service, index) => (
     <span key={keyOf(service)}>
       {index > 0 && ', '}

@@ -21,7 +21,7 @@ import { diagnosisOf } from './diagnosis'
 import { labFaults } from './lab-faults'
 import { podSymptoms } from './symptoms'
 import { viewsOf } from './views'
-import { gapOf } from './visibility'
+import { blindSpotOf } from './visibility'
 
 export interface CurrentStatus {
   /** `silent` means that the API server doesn't respond. */
@@ -64,7 +64,12 @@ export const statusOf = perSession((session) => {
     const status = found ? diagnosedStatus(session, found) : symptomsOf(session)
     const isCounted = !found || !isSimulated
     const count = isCounted ? nodesText(session) : status.tone === 'calm' && healthyText(state)
-    const parts = [count, ...status.statements, gapOf(session, NODES), gapOf(session, PODS)]
+    const parts = [
+      count,
+      ...status.statements,
+      blindSpotOf(session, NODES),
+      blindSpotOf(session, PODS),
+    ]
     return { ...status, statements: parts.flatMap((part) => part || []) }
   })
 })

@@ -86,7 +86,7 @@ export function whatNext(
     : podTimersText(timersFor(session, related.pods), now)
   const planned = stepsOf(session, subject, object, related)
   const steps = [...timed, ...planned, ...podSteps].slice(0, SHOWN_MAX)
-  if (steps.length > 0 || !object || related.gap) return steps
+  if (steps.length > 0 || !object || related.blindSpot) return steps
   // A CronJob always has a next step, even if its time is unknown.
   if (related.isInferred && object.kind === 'CronJob') return steps
   if (subject.kind !== 'machine' && isWaitingForStorage(object, related)) return steps

@@ -18,7 +18,7 @@ import type { RelatedObjects } from '../kind'
 import { selectorOf } from '../objects/relations'
 import { canExplainStorage, storageObjectsOf } from '../storage/storage-index'
 import { viewsOf } from './views'
-import { gapOf } from './visibility'
+import { blindSpotOf } from './visibility'
 
 /** Returns the informer caches of the kinds that can have an owner. */
 function ownableTables({ cluster }: Session) {
@@ -115,7 +115,7 @@ export function relatedTo(
     object,
     related: {
       isInferred: state?.isInferred,
-      gap: object && relatedGap(session, object),
+      blindSpot: object && relatedBlindSpot(session, object),
       now: state?.time ?? 0,
       epochMs: state?.epochMs ?? 0,
       owned: owned.filter(({ kind }) => kind !== 'Pod'),
@@ -131,11 +131,11 @@ export function relatedTo(
   }
 }
 
-function relatedGap(session: Session, object: KubeObject): string | undefined {
+function relatedBlindSpot(session: Session, object: KubeObject): string | undefined {
   const { namespace } = object.metadata
   if (!namespace || object.kind === 'Pod') return undefined
   const kinds = [...(kindOf(object).relatedKinds ?? []), PODS]
-  return kinds.map((kind) => gapOf(session, kind, namespace)).find(Boolean)
+  return kinds.map((kind) => blindSpotOf(session, kind, namespace)).find(Boolean)
 }
 
 /** Returns the namespace of the claims that concern an object. Undefined if it could be any. */

@@ -13,7 +13,7 @@ const NAMED_NAMESPACES_MAX = 3
  * Explains which objects of a kind the page lacks, in a namespace or else in the whole cluster.
  * Undefined if it lacks none.
  */
-export function gapText(
+export function blindSpotText(
   access: KindAccess,
   { resource }: Pick<ResourceRef, 'resource'>,
   namespace?: string,
@@ -39,16 +39,20 @@ export function gapText(
   }
 }
 
-/** Returns the session's `gapText` for a kind. Always undefined in the simulator. */
-export function gapOf(session: Session, kind: ResourceRef, namespace?: string): string | undefined {
-  return gapText(accessTo(session.cluster.access.get(), kind), kind, namespace)
+/** Returns the session's `blindSpotText` for a kind. Always undefined in the simulator. */
+export function blindSpotOf(
+  session: Session,
+  kind: ResourceRef,
+  namespace?: string,
+): string | undefined {
+  return blindSpotText(accessTo(session.cluster.access.get(), kind), kind, namespace)
 }
 
-/** Like `gapOf`, but re-renders when the result changes. */
-export function useGap(kind: ResourceRef, namespace?: string): string | undefined {
+/** Like `blindSpotOf`, but re-renders when the result changes. */
+export function useBlindSpot(kind: ResourceRef, namespace?: string): string | undefined {
   const session = useSession()
   return useDerived(
-    () => derive([session.cluster.access], () => gapOf(session, kind, namespace)),
+    () => derive([session.cluster.access], () => blindSpotOf(session, kind, namespace)),
     [session, kind, namespace],
   )
 }

@@ -59,9 +59,11 @@ function sizeText(values: Values, bytes: number): string {
   return `${formatCount(Object.keys(values).length, 'value')}, ${formatCount(bytes, 'byte')}.`
 }
 
-function usesText({ immutable }: ConfigMap | Secret, { pods, gap }: RelatedObjects): string {
+function usesText({ immutable }: ConfigMap | Secret, { pods, blindSpot }: RelatedObjects): string {
   const uses =
-    pods.length > 0 ? `Used by ${formatCount(pods.length, 'pod')}.` : (gap ?? 'No pod uses it.')
+    pods.length > 0
+      ? `Used by ${formatCount(pods.length, 'pod')}.`
+      : (blindSpot ?? 'No pod uses it.')
   return immutable ? `${uses} It is immutable.` : uses
 }
 

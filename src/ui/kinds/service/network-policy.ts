@@ -11,8 +11,8 @@ import type { Detail, Kind } from '../kind'
 type Direction = 'Ingress' | 'Egress'
 
 export const networkPolicy = {
-  status(object, { pods, gap, isInferred }) {
-    if (gap) return { tone: 'grey', word: 'Stored', sentence: gap }
+  status(object, { pods, blindSpot, isInferred }) {
+    if (blindSpot) return { tone: 'grey', word: 'Stored', sentence: blindSpot }
     if (pods.length === 0) {
       const sentence = 'No pod matches its selector, so it has no effect.'
       return { tone: 'grey', word: 'No pods', sentence }

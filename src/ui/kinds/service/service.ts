@@ -9,8 +9,8 @@ import { endpointsText } from './endpoints'
 export const service = {
   status: statusOf,
   relatedKinds: [ENDPOINTSLICES],
-  comparison(object, { endpoints, pods, gap }) {
-    if (gap || !usesSelector(object)) return []
+  comparison(object, { endpoints, pods, blindSpot }) {
+    if (blindSpot || !usesSelector(object)) return []
     const ready = endpoints.filter((endpoint) => endpoint.ready).length
     return [
       equalityRow('Endpoints', pods.length, endpoints.length),
@@ -36,7 +36,7 @@ function portText({ port, targetPort = port, protocol = 'TCP', nodePort }: Servi
   return `${port} → ${targetPort} ${protocol}${nodePort ? `, node port ${nodePort}` : ''}`
 }
 
-function statusOf(object: Service, { endpoints, pods, gap }: RelatedObjects): Status {
+function statusOf(object: Service, { endpoints, pods, blindSpot }: RelatedObjects): Status {
   if (object.spec?.type === 'ExternalName') {
     const sentence = `A DNS alias for ${object.spec.externalName}, outside the cluster.`
     return { tone: 'blue', word: 'ExternalName', sentence }
@@ -48,7 +48,7 @@ function statusOf(object: Service, { endpoints, pods, gap }: RelatedObjects): St
     const sentence = `Requests go to ${where}.`
     return { tone: 'green', word: text, sentence }
   }
-  if (gap) return { tone: 'grey', word: 'Endpoints unknown', sentence: gap }
+  if (blindSpot) return { tone: 'grey', word: 'Endpoints unknown', sentence: blindSpot }
   const reason = !usesSelector(object)
     ? 'It has no selector, so you have to create its EndpointSlices.'
     : pods.length === 0

@@ -45,7 +45,7 @@ export interface TrafficInput {
   readonly endpoints: ReadonlyMap<string, readonly ServiceEndpoint[]>
   readonly machines: readonly MachineState[]
   /** Returns why the page lacks objects of a kind. Undefined if it has them all. */
-  gapOf?(kind: ResourceRef, namespace: string | undefined): string | undefined
+  blindSpotOf?(kind: ResourceRef, namespace: string | undefined): string | undefined
 }
 
 export function trafficService({ service, ...input }: TrafficInput): TrafficService {
@@ -53,16 +53,17 @@ export function trafficService({ service, ...input }: TrafficInput): TrafficServ
   const faultOf = machineFaultLookup(input.machines)
   const ready = allEndpoints.filter((endpoint) => endpoint.ready).length
   const { namespace } = service.metadata
-  const sliceGap = input.gapOf?.(ENDPOINTSLICES, namespace)
-  const gap = sliceGap ?? input.gapOf?.(PODS, namespace)
+  const sliceBlindSpot = input.blindSpotOf?.(ENDPOINTSLICES, namespace)
+  const blindSpot = sliceBlindSpot ?? input.blindSpotOf?.(PODS, namespace)
   return {
-    ...(sliceGap ? { areEndpointsHidden: true } : {}),
+    ...(sliceBlindSpot ? { areEndpointsHidden: true } : {}),
     type: service.spec?.type ?? 'ClusterIP',
     clusterIp: service.spec?.externalName ?? service.spec?.clusterIP ?? '',
     ports: (service.spec?.ports ?? []).map(portText),
     ready,
     endpoints: allEndpoints.map((endpoint) => trafficEndpoint(endpoint, faultOf)),
-    reason: ready > 0 ? undefined : (gap ?? noEndpointReason(service, allEndpoints, input.pods)),
+    reason:
+      ready > 0 ? undefined : (blindSpot ?? noEndpointReason(service, allEndpoints, input.pods)),
   }
 }
 

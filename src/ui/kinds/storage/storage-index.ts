@@ -22,7 +22,7 @@ import type { ObjectTable } from '../../session/objects/table'
 import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
 import { type Derived, derive, deriveAsIs } from '../../session/sources/derive'
-import { gapOf } from '../cluster/visibility'
+import { blindSpotOf } from '../cluster/visibility'
 
 type PodsByKey = ReadonlyMap<string, Pod>
 
@@ -100,7 +100,7 @@ const STORAGE_KINDS = [
  * it would report hidden objects as missing.
  */
 export function canExplainStorage(session: Session, namespace: string | undefined): boolean {
-  return STORAGE_KINDS.every((kind) => !gapOf(session, kind, namespace))
+  return STORAGE_KINDS.every((kind) => !blindSpotOf(session, kind, namespace))
 }
 
 /** The session's storage objects. The value is replaced whenever a lookup may have changed. */

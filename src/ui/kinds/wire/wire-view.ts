@@ -10,7 +10,7 @@ import type { Session } from '../../session/owners/session'
 import type { Subject } from '../../session/subject'
 import { findObject } from '../cluster/related'
 import { viewsOf } from '../cluster/views'
-import { gapOf } from '../cluster/visibility'
+import { blindSpotOf } from '../cluster/visibility'
 import { selectorOf, selectorText } from '../objects/relations'
 import { podView } from '../pod/state'
 import { balancerProvider } from '../service/provider'
@@ -142,7 +142,7 @@ function trafficOf(session: Session, service: Service) {
     pods: cluster.pods.all(),
     endpoints: views.endpoints.get(),
     machines: lab.get()?.machines ?? [],
-    gapOf: (kind, namespace) => gapOf(session, kind, namespace),
+    blindSpotOf: (kind, namespace) => blindSpotOf(session, kind, namespace),
   })
 }
 

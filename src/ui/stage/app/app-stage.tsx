@@ -3,7 +3,7 @@ import { useCallback, useMemo } from 'react'
 import { PODS } from '../../../api/resources'
 import { isEmbedded } from '../../base/modes/embedded'
 import { formatCount } from '../../base/words'
-import { useGap } from '../../kinds/cluster/visibility'
+import { useBlindSpot } from '../../kinds/cluster/visibility'
 import { graphOf } from '../../kinds/graph/source'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { useValue } from '../../session/sources/hooks'
@@ -98,9 +98,9 @@ function Notes({ map: { omittedCalls } }: { readonly map: DrawnMap }) {
 
 function EmptyState({ hasFocus }: { readonly hasFocus: boolean }) {
   const hasFilter = filterStore.use(isFiltering)
-  const gap = useGap(PODS)
-  const text = gap
-    ? `No visible workloads. ${gap}`
+  const blindSpot = useBlindSpot(PODS)
+  const text = blindSpot
+    ? `No visible workloads. ${blindSpot}`
     : hasFocus
       ? "This step's objects don't exist now."
       : isEmbedded

@@ -5,7 +5,7 @@ import { PODS } from '../../../api/resources'
 import { widthOf } from '../../base/text-width'
 import { statusWithoutRelated, summaryOf } from '../../kinds/built-in-kinds'
 import { podMatcher } from '../../kinds/cluster/matcher'
-import { useGap } from '../../kinds/cluster/visibility'
+import { useBlindSpot } from '../../kinds/cluster/visibility'
 import { objectAttribute, type WorkloadRow } from '../../kinds/graph/graph'
 import { graphOf } from '../../kinds/graph/source'
 import { usePodQueue } from '../../kinds/load/bottlenecks'
@@ -49,7 +49,7 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
   const { object, replicas, rows, state, trouble, label } = useWorkload(card)
   const { items } = useMemo(() => layOutRows(rows, slot), [rows, slot])
   const hue = useNodeHue(node)
-  const gap = useGap(PODS)
+  const blindSpot = useBlindSpot(PODS)
   const wanted = replicas?.wanted ?? 0
   const room = slot.width - CHROME_WIDTH - (node.isStandIn ? STAND_IN_WIDTH : 0)
   const besideSockets = state.isCount ? '' : state.text
@@ -76,7 +76,7 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
   const hasFailed = applyFailureStore.use((state) => state.failure !== undefined)
   const draftText = hasFailed ? 'The last Apply failed' : 'Apply the manifest to create it'
   const emptyText = object
-    ? [gap ?? 'No pods', summaryOf(object)]
+    ? [blindSpot ?? 'No pods', summaryOf(object)]
     : [node.presence === 'draft' && draftText]
   const oldPods = useOldPods(object, rows)
   return (

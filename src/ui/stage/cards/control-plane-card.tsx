@@ -3,19 +3,19 @@ import { ServerCog } from 'lucide-react'
 import { memo } from 'react'
 import { NODES, PODS } from '../../../api/resources'
 import { formatCount } from '../../base/words'
-import { useGap } from '../../kinds/cluster/visibility'
+import { useBlindSpot } from '../../kinds/cluster/visibility'
 import { shortMachineName } from '../../kinds/machine/names'
 import { useStageContext } from '../stage-context'
 
 /** Returns what the page can see of a real cluster's control plane. */
 export function useControlPlaneText(): string {
   const { components = {} } = useStageContext().model
-  const [nodeGap, podGap] = [useGap(NODES), useGap(PODS, 'kube-system')]
+  const [nodeBlindSpot, podBlindSpot] = [useBlindSpot(NODES), useBlindSpot(PODS, 'kube-system')]
   const nodes = Object.keys(components)
-  if (nodeGap) return "isn't visible. Machines are drawn from the pods' nodeName."
+  if (nodeBlindSpot) return "isn't visible. Machines are drawn from the pods' nodeName."
   if (nodes.length === 0) return "isn't visible, because no Node has a control-plane role."
   const where = nodes.length === 1 ? shortMachineName(nodes[0]!) : formatCount(nodes.length, 'Node')
-  if (podGap) return `runs on ${where}. The pods in kube-system aren't visible.`
+  if (podBlindSpot) return `runs on ${where}. The pods in kube-system aren't visible.`
   const hasApiServer = Object.values(components).some((ids) => ids.includes('kube-apiserver'))
   return `runs on ${where}.${hasApiServer ? '' : ' Its components have no static pods.'}`
 }

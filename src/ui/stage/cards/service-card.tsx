@@ -9,7 +9,7 @@ import { widthOf } from '../../base/text-width'
 import { diagnosisOf, entryFor, stuckText } from '../../kinds/cluster/diagnosis'
 import { objectMatcher } from '../../kinds/cluster/matcher'
 import { viewsOf } from '../../kinds/cluster/views'
-import { useGap } from '../../kinds/cluster/visibility'
+import { useBlindSpot } from '../../kinds/cluster/visibility'
 import {
   endpointsText,
   portsText,
@@ -56,14 +56,14 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
     (filter) => !service || objectMatcher(filter)(service, 'Service'),
   )
   const { namespace, name } = splitKey(key)
-  const gap = useGap(ENDPOINTSLICES, namespace)
+  const blindSpot = useBlindSpot(ENDPOINTSLICES, namespace)
   const hue = useHue('services', key)
   const problem = useProblem(service, layout.rows && endpoints)
   const isDown = useValue(servicesDownOf(session))?.includes(key)
   if (!service) return layout.rows ? <div className="service-pill row-outline" /> : null
   const row = layout.rows?.all.find(({ cards }) => cards.includes(key))
   const isRoomy = row?.name === name && (rect?.width ?? 0) >= ROOMY_WIDTH
-  const text = gap ? UNKNOWN_ENDPOINTS : endpointsText(endpoints)
+  const text = blindSpot ? UNKNOWN_ENDPOINTS : endpointsText(endpoints)
   const ready = endpoints.filter((endpoint) => endpoint.ready).length
   const showsOnlyProblem = problem && !isRoomy && ready === 0 && row?.name === name
   const ports = portsText(service)
@@ -81,7 +81,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
       data-name={name}
       data-namespace={namespace}
       data-endpoints={ready}
-      data-state={gap ? 'unknown' : ready > 0 ? 'ready' : 'empty'}
+      data-state={blindSpot ? 'unknown' : ready > 0 ? 'ready' : 'empty'}
       data-down={isDown || undefined}
       data-dim={!matchesFilter || undefined}
       className="service-pill"
@@ -106,7 +106,8 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
             )}
           </span>{' '}
           <span className={problem || isDown ? 'pill-problem' : 'text-muted'}>
-            {problem ?? (isDown && ready > 0 ? 'down' : isRoomy || gap ? text : `${ready} ready`)}
+            {problem ??
+              (isDown && ready > 0 ? 'down' : isRoomy || blindSpot ? text : `${ready} ready`)}
           </span>
         </span>
       ) : (

@@ -4,7 +4,7 @@ import { memo } from 'react'
 import { PODS } from '../../../api/resources'
 import type { MachineState } from '../../../lab/state'
 import { widthOf } from '../../base/text-width'
-import { useGap } from '../../kinds/cluster/visibility'
+import { useBlindSpot } from '../../kinds/cluster/visibility'
 import { type Pressure, pressureOf } from '../../kinds/load/pressure'
 import { cpuText, memoryText } from '../../kinds/machine/capacity'
 import { nodeComponentStatus } from '../../kinds/machine/components'
@@ -236,7 +236,7 @@ const FACTS_TEXT_SIZE = 12
  */
 function Facts({ facts, detail }: CardProps) {
   const { machine, node } = facts
-  const hasAllPods = useGap(PODS) === undefined
+  const hasAllPods = useBlindSpot(PODS) === undefined
   const { cpuMilli, cpuMilliTotal, memoryBytes, memoryBytesTotal } = useCapacity(facts)
   const cpu = cpuText(Math.max(0, cpuMilliTotal - cpuMilli))
   const memory = memoryText(Math.max(0, memoryBytesTotal - memoryBytes))

@@ -2,7 +2,7 @@ import './load.css'
 import { PODS } from '../../../api/resources'
 import { SECOND } from '../../base/time'
 import { viewsOf } from '../../kinds/cluster/views'
-import { useGap } from '../../kinds/cluster/visibility'
+import { useBlindSpot } from '../../kinds/cluster/visibility'
 import { noMetricsText, type Resource, usageText } from '../../kinds/load/usage'
 import { type Capacity, capacityOf } from '../../kinds/machine/capacity'
 import { wasOomKilled } from '../../kinds/pod/containers'
@@ -36,7 +36,7 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
   const { id } = facts.machine
   const capacity = useCapacity(facts)
   const metrics = useNodeMetrics(id)
-  const podGap = useGap(PODS)
+  const podBlindSpot = useBlindSpot(PODS)
   const { layout } = useStageContext()
   const isSlim = cardWidthClass(layout, id) !== 'roomy'
   const total = { cpu: capacity.cpuMilliTotal, memory: capacity.memoryBytesTotal }
@@ -64,8 +64,8 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
     const shared = { resource: fuller, total, isInline: true } as const
     // A narrow card has room only for the higher figure.
     const hasBoth = (layout.machines.get(id)?.width ?? 0) >= BOTH_FIGURES_WIDTH
-    const showsUsed = used && (hasBoth || !!podGap || used[fuller] > requested[fuller])
-    const showsRequested = !podGap && (hasBoth || !showsUsed)
+    const showsUsed = used && (hasBoth || !!podBlindSpot || used[fuller] > requested[fuller])
+    const showsRequested = !podBlindSpot && (hasBoth || !showsUsed)
     return (
       <div className="flex gap-1.5 text-xs text-muted">
         {LABELS[fuller]}
@@ -78,8 +78,8 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
   return (
     <div className="worker-meters text-muted" data-columns={resources.length}>
       <span>requested</span>
-      {podGap ? (
-        <span className="no-usage" title={podGap}>
+      {podBlindSpot ? (
+        <span className="no-usage" title={podBlindSpot}>
           unknown
         </span>
       ) : (

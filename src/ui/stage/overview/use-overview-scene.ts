@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { keyOf } from '../../../api/object'
 import { ENDPOINTSLICES } from '../../../api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
-import { gapOf } from '../../kinds/cluster/visibility'
+import { blindSpotOf } from '../../kinds/cluster/visibility'
 import { type HueMap, huesOf } from '../../kinds/workloads/hues'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
@@ -39,7 +39,7 @@ export function useOverviewScene(): OverviewScene {
         )
         const unknown = services
           .all()
-          .filter(({ metadata }) => gapOf(session, ENDPOINTSLICES, metadata.namespace))
+          .filter(({ metadata }) => blindSpotOf(session, ENDPOINTSLICES, metadata.namespace))
           .map((one): OverviewService => ({ key: keyOf(one), total: 0, ready: 0, isUnknown: true }))
         return new Map(
           [...serviceEntries, ...entryPoints, ...unknown].map((entry) => [entry.key, entry]),

@@ -7,7 +7,7 @@ import { ENDPOINTSLICES } from '../../../../api/resources'
 import type { CloseUp } from '../../../../lab/lessons/stage-direction'
 import { useTargetObjects } from '../../../kinds/cluster/targets'
 import { viewsOf } from '../../../kinds/cluster/views'
-import { useGap } from '../../../kinds/cluster/visibility'
+import { useBlindSpot } from '../../../kinds/cluster/visibility'
 import { nameParts } from '../../../kinds/pod/names'
 import { offMachinesOf } from '../../../kinds/pod/off'
 import {
@@ -97,13 +97,13 @@ function PodColumn({
   const key = keyOf(service)
   const pods = useAll(session.cluster.pods)
   const endpoints = useValue(viewsOf(session).endpoints).get(key)
-  const gap = useGap(ENDPOINTSLICES, service.metadata.namespace)
+  const blindSpot = useBlindSpot(ENDPOINTSLICES, service.metadata.namespace)
   const { shown, moreCount } = useMemo(() => {
     const rows = podRows(service, pods, endpoints ?? [])
     return fitRows(rows.filter(({ match }) => showsMisses || match === 'all'))
   }, [service, pods, endpoints, showsMisses])
   const selector = selectorTerms(service).join(', ')
-  const summary = gap ? UNKNOWN_ENDPOINTS : endpointsText(endpoints ?? [])
+  const summary = blindSpot ? UNKNOWN_ENDPOINTS : endpointsText(endpoints ?? [])
   return (
     <div className="cu-service-column">
       <p className="cu-service-row">
@@ -133,7 +133,7 @@ function PodColumn({
             <EndpointBox service={key} endpoint={row.endpoint} />
           ) : (
             <small className="col-3 self-center truncate">
-              {row.match !== 'all' ? 'not selected' : gap ? summary : 'no endpoint'}
+              {row.match !== 'all' ? 'not selected' : blindSpot ? summary : 'no endpoint'}
             </small>
           )}
         </div>

@@ -16,7 +16,7 @@ import {
   STATEFULSETS,
 } from '../../api/resources'
 import { formatList } from '../base/words'
-import { gapText } from '../kinds/cluster/visibility'
+import { blindSpotText } from '../kinds/cluster/visibility'
 import { type AccessByKind, accessTo, isComplete } from '../session/objects/kind-access'
 import type { Session } from '../session/owners/session'
 import type { TableName } from './columns'
@@ -34,15 +34,17 @@ export const TABLE_KINDS: { readonly [table in TableName]: readonly ResourceRef[
 }
 
 /** Explains what the page lacks of these kinds, in a sentence for each cause. Empty if nothing. */
-export function gapsText(access: AccessByKind, kinds: readonly ResourceRef[]): string {
+export function blindSpotsText(access: AccessByKind, kinds: readonly ResourceRef[]): string {
   const kindsByCause = new Map<string, readonly ResourceRef[]>()
   for (const kind of kinds) {
-    const cause = gapText(accessTo(access, kind), { resource: '' })
+    const cause = blindSpotText(accessTo(access, kind), { resource: '' })
     if (cause) kindsByCause.set(cause, [...(kindsByCause.get(cause) ?? []), kind])
   }
   const sentences = [...kindsByCause.values()].map((group) => {
     const toFirst = accessTo(access, group[0]!)
-    const text = gapText(toFirst, { resource: formatList(group.map(({ resource }) => resource)) })
+    const text = blindSpotText(toFirst, {
+      resource: formatList(group.map(({ resource }) => resource)),
+    })
     return toFirst.state === 'failed' ? `${text} ${toFirst.message}` : text
   })
   return sentences.join(' ')
@@ -52,7 +54,7 @@ export function gapsText(access: AccessByKind, kinds: readonly ResourceRef[]): s
  * Returns the word that replaces a count of a kind's objects, in a namespace or else in the whole
  * cluster. Undefined if the page has them all.
  */
-export function gapWord(
+export function blindSpotWord(
   session: Session,
   kind: ResourceRef,
   namespace?: string,
