@@ -22,7 +22,7 @@ export interface InferredSteps {
   /** The story's steps. A cause precedes its effects. */
   readonly steps: readonly InferredStep[]
   /** What is known to be missing, in sentences. */
-  readonly gaps: readonly string[]
+  readonly missingLinks: readonly string[]
   /** The step between the causes and the effects. Undefined except for Explain. */
   readonly anchor?: InferredStep
 }
@@ -97,20 +97,20 @@ function latestChange(graph: StepGraph, root: KubeObject): InferredStep | undefi
 /** Returns the chain of causes that ends at `last`. Where it breaks, it continues with the owner. */
 export function stepsLeadingTo(graph: StepGraph, last: InferredStep): InferredSteps {
   const chain = new Set<InferredStep>()
-  const gaps = new Set<string>()
+  const missingLinks = new Set<string>()
   for (let step: InferredStep | undefined = last; step && !chain.has(step); ) {
     chain.add(step)
     const cause = graph.causeOf(step)
     const origin: InferredStep | undefined = cause ? undefined : originOf(graph, step)
-    const gap = cause ? undefined : gapBefore(graph, step, origin)
-    if (gap) gaps.add(gap)
+    const missingLink = cause ? undefined : missingLinkBefore(graph, step, origin)
+    if (missingLink) missingLinks.add(missingLink)
     step = cause ?? origin
   }
   // Of a repeated step, such as the starts of a crashing container, only the last is kept.
   const steps = [...chain].reverse()
   const latest = new Map(steps.map((step) => [foldKeyOf(step), step]))
   const kept = steps.filter((step) => latest.get(foldKeyOf(step)) === step)
-  return { steps: kept, gaps: [...gaps].slice(0, 1) }
+  return { steps: kept, missingLinks: [...missingLinks].slice(0, 1) }
 }
 
 /** Returns the step that made a step without a known cause possible, such as its owner's creation. */
@@ -123,7 +123,7 @@ function originOf(graph: StepGraph, step: InferredStep): InferredStep | undefine
 }
 
 /** Explains why a controller's step has no cause. Undefined for any other step. */
-function gapBefore(
+function missingLinkBefore(
   { index }: StepGraph,
   { type, object, replicas }: InferredStep,
   origin: InferredStep | undefined,
@@ -157,13 +157,17 @@ export function stepsFollowing(graph: StepGraph, first: InferredStep): InferredS
     }
   }
   const sorted = [...places].sort(([, a], [, b]) => a.time - b.time || a.rank - b.rank)
-  return { steps: sorted.map(([step]) => step), gaps: [] }
+  return { steps: sorted.map(([step]) => step), missingLinks: [] }
 }
 
 /** Returns the chain of causes that ends at `anchor`, and then the steps that it led to. */
 export function stepsAround(graph: StepGraph, anchor: InferredStep): InferredSteps {
-  const { steps, gaps } = stepsLeadingTo(graph, anchor)
-  return { steps: [...new Set([...steps, ...stepsFollowing(graph, anchor).steps])], gaps, anchor }
+  const { steps, missingLinks } = stepsLeadingTo(graph, anchor)
+  return {
+    steps: [...new Set([...steps, ...stepsFollowing(graph, anchor).steps])],
+    missingLinks,
+    anchor,
+  }
 }
 
 /** Returns the objects on which a step can have had an effect: its own workload, or those on its Node. */

@@ -54,7 +54,7 @@ it("explains an object's creation with the steps before and after it", () => {
   expect(anchorIndex).toBe(1)
 })
 
-it('leads through the owners where the Events have expired, and reports the gap', () => {
+it('leads through the owners where the Events have expired, and reports the missing link', () => {
   const { rows, caveats } = ask('why', late, old)
   expect(rows?.[0]).toBe('A client (helm) created Deployment web.')
   expect(caveats).toEqual([

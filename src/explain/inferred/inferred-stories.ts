@@ -58,7 +58,7 @@ export class InferredStories {
       anchorIndex: anchor && folded.findIndex(({ steps }) => steps.includes(anchor)),
       origin: 'inferred',
       isFull: folded.length > rowsMax,
-      caveats: [...inferred.gaps, ...(isOld ? [expiryCaveat] : [])],
+      caveats: [...inferred.missingLinks, ...(isOld ? [expiryCaveat] : [])],
     }
   }
 
