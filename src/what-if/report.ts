@@ -236,7 +236,7 @@ export interface Report {
   /** The weak spots with all fixes in place. Undefined unless that was measured. */
   readonly remaining?: readonly WeakSpot[] | undefined
   /** What else was left out, in sentences for the report's first lines. */
-  readonly gaps: readonly string[]
+  readonly omissions: readonly string[]
   readonly notes: readonly string[]
 }
 

@@ -65,7 +65,7 @@ export async function runReport(pool: Pool, options: ReportOptions): Promise<Rep
     stores,
     rows: chosen.map((experiment) => ({ experiment })),
     weakSpots: [],
-    gaps: [...dropped, ...survey.gaps, ...gapsOf(spec, leftOut)],
+    omissions: [...dropped, ...survey.omissions, ...omissionsOf(spec, leftOut)],
     notes: [],
     workerCount: survey.experiments.filter(({ kind }) => kind === 'power-off').length,
   }
@@ -118,7 +118,7 @@ async function surveyApp(
   }
 }
 
-function gapsOf(spec: ClusterSpec, leftOut: readonly Experiment[]) {
+function omissionsOf(spec: ClusterSpec, leftOut: readonly Experiment[]) {
   const count = formatCount(leftOut.length, 'experiment')
   return [
     leftOut.length > 0 &&

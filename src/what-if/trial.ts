@@ -30,7 +30,7 @@ export interface Installation {
 
 /** An app that works, while its visitors arrive. */
 export interface Survey
-  extends Pick<Report, 'start' | 'visit' | 'workloads' | 'untested' | 'stores' | 'gaps'> {
+  extends Pick<Report, 'start' | 'visit' | 'workloads' | 'untested' | 'stores' | 'omissions'> {
   /** All experiments, the likely worst of each kind first. */
   readonly experiments: readonly Experiment[]
   /** The UIDs of the user's pods at the end of the replay, sorted. */

@@ -7,7 +7,7 @@ import { playToStep } from '../../lessons/play/play-to-step'
 import { specForStart } from '../../lessons/play/start'
 import { experimentKinds, type Outcome, type Report } from '../../what-if/report'
 import { findShortcut } from '../../what-if/shortcut'
-import { gapsIn } from '../../what-if/text/report-text'
+import { omissionsIn } from '../../what-if/text/report-text'
 import { titleOf } from '../../what-if/text/spot-text'
 import { exposed, reportOn, small, startApp, startEngine, tier, type } from './local-pool'
 
@@ -36,7 +36,7 @@ describe('an app with one replica', () => {
 
   it("leaves the user's run alone, and has one weak spot for all that it found", async () => {
     expect((await engine.run()).traceHash).toBe(hashBefore)
-    expect(gapsIn(report)).toContain('Not tested: the Deployment idle, which runs no pod.')
+    expect(omissionsIn(report)).toContain('Not tested: the Deployment idle, which runs no pod.')
     expect(titlesOf(report)).toEqual(['web has one pod and no readiness probe'])
     expect(rowOf(report, 'zone').experiment.isRepeat).toBe(true)
     expect(rowOf(report, 'upgrade').outcome).toMatchObject({ finished: true, recovered: true })

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { presets } from '../../lab/spec/presets'
-import { gapsIn } from '../../what-if/text/report-text'
+import { omissionsIn } from '../../what-if/text/report-text'
 import { exposed, reportOn, startApp, tier } from './local-pool'
 
 const minikube = presets.find(({ id }) => id === 'minikube')?.spec
@@ -23,6 +23,6 @@ it("tries the only node, doesn't blame the app for its loss, and spreads no pods
   ])
   const changes = report.weakSpots[0]?.fix?.changes.map(({ kind }) => kind)
   expect(changes).toEqual(['replicas', 'probe', 'pre-stop'])
-  expect(gapsIn(report).join()).toContain('Only minikube runs pods')
+  expect(omissionsIn(report).join()).toContain('Only minikube runs pods')
   expect(report.visit.url).toContain('192.168.49.2')
 })

@@ -4,7 +4,7 @@ import { adviceFor, proposeChanges } from '../../what-if/fixes/propose'
 import type { Finding, Report, Row, TestedWorkload } from '../../what-if/report'
 import { gridOf } from '../../what-if/text/grid'
 import { reportMarkdown } from '../../what-if/text/markdown'
-import { gapsIn, headline, remainingText } from '../../what-if/text/report-text'
+import { headline, omissionsIn, remainingText } from '../../what-if/text/report-text'
 import { spotText } from '../../what-if/text/spot-text'
 import { findWeakSpots } from '../../what-if/weak-spots'
 
@@ -53,7 +53,7 @@ const reportOf = (rows: readonly Row[], notes: readonly string[] = []): Report =
   workerCount: 2,
   untested: [],
   stores: [],
-  gaps: [],
+  omissions: [],
   notes,
   rows,
   weakSpots: findWeakSpots(rows, workloads),
@@ -87,7 +87,7 @@ it('gives no check mark to a crashed experiment, an empty worker, or unread data
   const cells = gridOf(report)[0]!.lines.map(({ cells }) => cells[0]!.text)
   expect(cells).toEqual(['no result', 'no pods', 'data?', '✓'])
   expect(headline(report)).toBe('3 experiments found no weak spot.')
-  expect(gapsIn(report)).toEqual(['1 experiment had no result.'])
+  expect(omissionsIn(report)).toEqual(['1 experiment had no result.'])
 })
 
 it('keeps messages as text in Markdown and in JSON', () => {

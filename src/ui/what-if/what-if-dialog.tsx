@@ -6,8 +6,8 @@ import type { Report } from '../../what-if/report'
 import { reportMarkdown } from '../../what-if/text/markdown'
 import {
   appendixOf,
-  gapsIn,
   headline,
+  omissionsIn,
   remainingText,
   scopeText,
 } from '../../what-if/text/report-text'
@@ -73,7 +73,7 @@ function ReportBody({ report }: { readonly report: Report }) {
         <AcceptProblem id="all" />
       </div>
       <p>
-        <span className="font-medium text-amber">{gapsIn(report).join(' ')}</span>{' '}
+        <span className="font-medium text-amber">{omissionsIn(report).join(' ')}</span>{' '}
         <span className="text-muted">{report.phase !== 'experiments' && scopeText(report)}</span>{' '}
         <ManualLink topic="whatIf" />
       </p>

@@ -2,7 +2,7 @@
 import { diffOf } from '../fixes/diff'
 import type { Report, WeakSpot } from '../report'
 import { gridLegend, gridOf } from './grid'
-import { appendixOf, gapsIn, headline, remainingText, scopeText } from './report-text'
+import { appendixOf, headline, omissionsIn, remainingText, scopeText } from './report-text'
 import { spotText } from './spot-text'
 
 /**
@@ -49,7 +49,7 @@ export function reportMarkdown(report: Report): string {
   )
   const blocks = [
     `**${headline(report)}** ${asText(remainingText(report))}`.trim(),
-    list([...gapsIn(report), scopeText(report)]),
+    list([...omissionsIn(report), scopeText(report)]),
     ...report.weakSpots.map((spot, index) => spotMarkdown(spot, index + 1, report)),
     '### Every experiment',
     ...gridOf(report).map(({ name, columns, lines }) =>

@@ -51,8 +51,8 @@ export const uncheckedIn = ({ workloads, stores }: Report): readonly TestedWorkl
   })
 
 /** Returns a sentence for everything that the weak spots don't cover. */
-export function gapsIn(report: Report): readonly string[] {
-  const { rows, phase, stores, gaps } = report
+export function omissionsIn(report: Report): readonly string[] {
+  const { rows, phase, stores, omissions } = report
   const untested = untestedIn(report).map(
     ({ id, reason }) => `the ${id.split('/')[1]} ${nameOf(id)}${reason && `, which ${reason}`}`,
   )
@@ -73,7 +73,7 @@ export function gapsIn(report: Report): readonly string[] {
   return [
     untested.length > 0 && `Not tested: ${untested.join('; ')}.`,
     unknownCount > 0 && `${formatCount(unknownCount, 'experiment')} had no result.`,
-    ...gaps,
+    ...omissions,
     ...stores.map(({ note }) => note),
     stateful.length > 0 &&
       `${namesOf(stateful)} may keep data in memory or files. Whether a new pod has it wasn't checked.`,

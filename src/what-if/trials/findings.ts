@@ -191,7 +191,7 @@ function outageFinding(
 ): OwnFinding | undefined {
   const { outages, pods } = facts
   const outage = outages.byWorkload.get(workload.id)
-  // A gap between two checks can still fail a visit.
+  // An outage between two checks can still fail a visit.
   const { times = [] } = groups.find(({ symptom }) => symptom === 'no pod') ?? {}
   const length = outage?.times.length ?? periodSeconds(times)
   if (length === 0) return undefined

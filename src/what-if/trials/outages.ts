@@ -89,7 +89,7 @@ export class OutageLog {
     return this.byWorkload.get(id)?.times.some((time) => Math.abs(time - at) <= margin) ?? false
   }
 
-  /** A gap begins or ends when kube-proxy syncs, so a check at that instant finds even the shortest. */
+  /** An outage begins or ends when kube-proxy syncs, so a check at that instant finds even the shortest. */
   #watchRules(): void {
     const { sim } = this.#cluster
     const read = (id: string, key: string) => serviceRulesOf(sim.machine(id))?.slices(key) ?? []

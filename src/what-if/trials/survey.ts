@@ -23,8 +23,8 @@ import { AppObjects, behaviorOf, workloadIdOf } from './app-objects'
 import { diagnosisText } from './cause-text'
 import { writeRecords } from './data/records'
 import { planExperiments } from './experiments'
-import { findGaps, findUntested, machinesOffText } from './gaps'
 import { historyOf, runLine, type TrialHost } from './host'
+import { findOmissions, findUntested, machinesOffText } from './omissions'
 import { startVisitors, VisitLog } from './visits'
 import { findWorkloads } from './workloads'
 
@@ -96,7 +96,7 @@ export async function surveyApp(
     workloads,
     stores,
     untested: findUntested(cluster, objects, workloads),
-    gaps: findGaps(cluster, objects, workloads),
+    omissions: findOmissions(cluster, objects, workloads),
     experiments: planExperiments({ workloads, stores }, state, cluster.spec),
     replayedPods,
   }

@@ -17,7 +17,9 @@ export function periodSeconds(times: readonly Micros[]): number {
   const total = times
     .toSorted((a, b) => a - b)
     .map((at, index, all) => at - (all[index - 1] ?? -Infinity))
-    .map((gap) => (gap < seconds(recoverySeconds) ? gap : seconds(1) / visitsPerSecond))
+    .map((interval) =>
+      interval < seconds(recoverySeconds) ? interval : seconds(1) / visitsPerSecond,
+    )
     .reduce((a, b) => a + b, 0)
   return Math.ceil(total / seconds(1))
 }

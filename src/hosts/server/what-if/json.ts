@@ -1,6 +1,6 @@
 // The output of `kubarium what-if --json`. Programs read it, so fields may only be added.
 import type { Outcome, Report, Row, WeakSpot } from '../../../what-if/report'
-import { gapsIn, untestedIn } from '../../../what-if/text/report-text'
+import { omissionsIn, untestedIn } from '../../../what-if/text/report-text'
 import { spotText, titleOf } from '../../../what-if/text/spot-text'
 import { severityOf } from '../../../what-if/weak-spots'
 
@@ -42,7 +42,7 @@ export function reportJson(report: Report): string {
     })),
     experiments,
     notTested: untestedIn(report).map(({ id }) => id),
-    notes: [...gapsIn(report), ...report.notes],
+    notes: [...omissionsIn(report), ...report.notes],
   }
   // `stringify` leaves these as they are, and a terminal would interpret them.
   return JSON.stringify(json, undefined, 2).replace(

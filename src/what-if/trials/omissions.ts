@@ -56,7 +56,7 @@ const declaresPort = (object: TestedWorkload['object']) =>
   )
 
 /** Returns sentences. */
-export function findGaps(
+export function findOmissions(
   cluster: Cluster,
   objects: AppObjects,
   tested: readonly TestedWorkload[],
