@@ -61,7 +61,7 @@ function orderPages(source: WorkshopFiles): readonly string[] {
   const sortKey = (path: string) => path.replace(indexPage, '$1')
   const all = [...source.files.keys()]
     .filter((path) => isMarkdown(path) && !housekeeping.test(baseName(path)))
-    .filter((path) => !isVendored(path, '') && !/(^|\/)\./.test(path))
+    .filter((path) => !isVendored(path, '') && !/(^|\/)(\.|_includes\/)/.test(path))
     .sort((a, b) => compareNaturally(sortKey(a), sortKey(b)))
   const unplaced = new Set(all)
   const order: string[] = []

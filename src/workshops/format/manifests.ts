@@ -43,7 +43,7 @@ export function compareName(file: string, text: string): 'same' | 'other' | 'unk
   const stem = baseName(file)
     .toLowerCase()
     .replace(/\.\w+$/, '')
-  const words = stem.match(/[a-z]+/g) ?? []
+  const words: readonly string[] = stem.match(/[a-z]+/g) ?? []
   const named = words.flatMap((word) => kindsByWord.get(word.replace(plural, '')) ?? [])
   const isOwn = (kind: string) =>
     named.includes(kind.replace(/^cluster/, '')) || words.join('').includes(kind)
