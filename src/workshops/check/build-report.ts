@@ -28,18 +28,18 @@ export function buildReport(
   warnings: readonly string[],
 ): WorkshopReport {
   const isPlayed = ({ commands, check }: PlayedPage) => commands.length > 0 || check !== undefined
-  const parts = played.map((one) => {
-    const { path: page, title, step = 0 } = one.page
-    const scripts = one.scripts.map((script) => ({ file: script.place, page, ...reportOf(script) }))
+  const parts = played.map((one, page) => {
+    const { path: file, title, step = 0 } = one.page
+    const scripts = one.scripts.map((script) => ({ file: script.place, ...reportOf(script, page) }))
     const commands = one.commands.map(([{ line, text }, step]) => ({
-      file: page,
+      file,
       line,
       command: text,
-      ...reportOf(step),
+      ...reportOf(step, page),
     }))
     const checks = (one.check ? [one.check] : []).map(([results, played]) => {
-      const { verdict: _, ...rest } = reportOf(played)
-      return { step, page, ...results, ...rest }
+      const { verdict: _, ...rest } = reportOf(played, page)
+      return { step, ...results, ...rest }
     })
     // A page of prose is fine between others, but proves nothing alone.
     const isUnknown = one.isUnreadable || !played.some(isPlayed)
@@ -55,7 +55,7 @@ export function buildReport(
       ...one.unread,
     ]
     const report = {
-      file: page,
+      file,
       title,
       conclusion,
       gaps: distinctGaps(one.gaps),

@@ -66,9 +66,10 @@ export function concludeFromGaps(gaps: readonly ReachedGap[]): Conclusion {
   return gaps.length > 0 ? 'works-with-differences' : 'works'
 }
 
-export function reportOf(step: LedgerStep): Judgment & StepReport {
+export function reportOf(step: LedgerStep, page: number): Judgment & StepReport {
   const { finding, laterGaps, mayFollowFrom, lacks } = step
   return {
+    page,
     verdict: finding.verdict,
     detail: finding.detail,
     gaps: distinctGaps([...finding.gaps, ...laterGaps]),

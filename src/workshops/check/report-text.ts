@@ -32,11 +32,12 @@ export function formatReport(report: WorkshopReport): string {
     [
       `${title}, on the preset ${preset}`,
       ...pages.map(
-        ({ conclusion, file }) => `  ${conclusionWords[conclusion].padEnd(width)}  ${file}`,
+        ({ conclusion, file, title }) =>
+          `  ${conclusionWords[conclusion].padEnd(width)}  ${file || title}`,
       ),
     ],
     [`Commands: ${counts.join(', ') || 'none found'}`, ...warnings],
-    ...pages.map((page) => formatPage(report, page)),
+    ...pages.map((page, index) => formatPage(report, page, index)),
     standIns.length > 0
       ? [entry('These images run as stand-ins, without their own programs:', ...standIns)]
       : [],
@@ -46,16 +47,20 @@ export function formatReport(report: WorkshopReport): string {
 }
 
 /** Returns no lines if the page has nothing to remark. */
-function formatPage({ commands, scripts, checks }: WorkshopReport, page: PageReport): string[] {
+function formatPage(
+  { commands, scripts, checks }: WorkshopReport,
+  page: PageReport,
+  index: number,
+): string[] {
   const { file, gaps, saved, unread } = page
   const inOrder: (readonly [line: number, text: string])[] = [
-    ...unread.map(({ line, text }) => [line, `${file}${line ? `:${line}` : ''}: ${text}`] as const),
+    ...unread.map(({ line, text }) => [line, line ? `${file}:${line}: ${text}` : text] as const),
     ...saved.map(({ line, name, isApplied }) => {
       const applied = isApplied ? ', and applied it, although no command does' : ''
       return [line, `${file}:${line}: The check saved this block as ${name}${applied}.`] as const
     }),
     ...commands
-      .filter((one) => one.file === file && isRemarkable(one))
+      .filter((one) => one.page === index && (one.verdict !== 'ok' || one.gaps.length > 0))
       .map((one) => {
         const head = `${file}:${one.line}: ${one.verdict}: ${one.command.replace(/\n.*/s, ' …')}`
         return [one.line, formatStep(head, one)] as const
@@ -63,11 +68,11 @@ function formatPage({ commands, scripts, checks }: WorkshopReport, page: PageRep
   ]
   const lines = [
     ...scripts
-      .filter((one) => one.page === file && isRemarkable(one))
+      .filter((one) => one.page === index && (one.detail || one.gaps.length > 0))
       .map((one) => formatStep(`${one.file}: ${one.verdict}`, one)),
     ...inOrder.sort(([a], [b]) => a - b).map(([, text]) => text),
     ...checks
-      .filter((one) => one.page === file)
+      .filter((one) => one.page === index)
       .map((one) => {
         const { step, before, after } = one
         return formatStep(
@@ -77,12 +82,12 @@ function formatPage({ commands, scripts, checks }: WorkshopReport, page: PageRep
       }),
     ...(gaps.length > 0 ? [entry('In the cluster meanwhile:', ...gaps.map(describeGap))] : []),
   ]
-  return lines.length > 0 ? [`== ${file}: ${conclusionWords[page.conclusion]}`, ...lines] : []
+  return lines.length > 0
+    ? [`== ${file || page.title}: ${conclusionWords[page.conclusion]}`, ...lines]
+    : []
 }
 
 type Step = StepReport & { readonly detail?: string | undefined }
-
-const isRemarkable = ({ detail, gaps }: Step): boolean => detail !== undefined || gaps.length > 0
 
 function formatStep(
   head: string,

@@ -23,6 +23,8 @@ export interface Judgment {
 
 /** What a command, a script and a step's check have in common. */
 export interface StepReport {
+  /** Its page's index in `pages`. The `setup` of `kubarium.yaml` counts for the first page. */
+  readonly page: number
   /** What it reached that isn't simulated, also later in the pods that it created. */
   readonly gaps: readonly Gap[]
   /** The earlier step, as `FILE` or `FILE:LINE`, that would have made what this one lacks. */
@@ -41,14 +43,11 @@ export interface CommandReport extends Judgment, StepReport {
 
 export interface ScriptReport extends Judgment, StepReport {
   readonly file: string
-  /** The path of its page. The `setup` of `kubarium.yaml` counts for the first page. */
-  readonly page: string
 }
 
 export interface CheckReport extends StepReport {
   readonly step: number
   readonly file: string
-  readonly page: string
   readonly before: CheckResult['verdict']
   readonly after: CheckResult['verdict']
   readonly detail?: string | undefined
@@ -63,6 +62,7 @@ export interface SavedFile {
 }
 
 export interface PageReport {
+  /** Empty for a scenario's page that has no text. */
   readonly file: string
   readonly title: string
   readonly conclusion: Conclusion

@@ -89,7 +89,7 @@ it.each(['utf8', 'utf16le'] as const)(
     expect(await check(write({ 'a.zip': zip }), 'a.zip')).toEqual({
       code: 0,
       stdout: expect.stringContaining(
-        '1 ok\n\nCheck of step 1: failed before its commands, passed',
+        '1 ok\n\n== Día 1.MD: Works\nCheck of step 1: failed before its commands, passed',
       ),
       stderr: '[1/1] Día 1.MD',
     })
@@ -108,6 +108,22 @@ it('goes on after endless scripts, and exits with 1 for a failed check', async (
   const { code, stdout } = await check(folder, '.')
   expect(code).toBe(1)
   expect(stdout.match(/didn't end within 5 minutes/g)).toHaveLength(3)
+})
+
+it("lists all of a setup script's gaps, and exits with 1 if it fails for another reason", async () => {
+  const folder = write({
+    'index.json': index({ intro: { background: 'a.sh' }, steps: [{ text: 'a.md' }] }),
+    'a.sh':
+      'iptables -F 2>/dev/null; podman ps 2>/dev/null; set -e; cp x y; kubectl create ns shop',
+    'a.md': page('kubectl get namespace shop || true', 'kubectl describe namespace shop'),
+  })
+  const { code, stdout } = await check(folder, '.', '--json')
+  const { scripts, commands }: WorkshopReport = JSON.parse(stdout)
+  expect(code).toBe(1)
+  expect(scripts).toMatchObject([
+    { verdict: 'failed', conclusion: 'look-at-it', gaps: [{}, { name: 'podman' }] },
+  ])
+  expect(commands[1]).toMatchObject({ mayFollowFrom: 'a.sh', lacks: 'shop' })
 })
 
 describe('a scenario', () => {
@@ -165,9 +181,9 @@ describe('a scenario', () => {
   })
 
   it('copies its assets, and then runs both scripts side by side', () => {
-    expect(report.scripts).toEqual([
-      { file: 'f.sh', verdict: 'needs-download', detail: expect.stringContaining('ann/other') },
+    expect(report.scripts).toMatchObject([
       { file: 'b.sh', verdict: 'ok' },
+      { file: 'f.sh', verdict: 'needs-download', gaps: [{ name: download.slice(8) }] },
     ])
   })
 
@@ -176,16 +192,19 @@ describe('a scenario', () => {
   })
 
   it('says that it applied a manifest without a command', () => {
-    expect(report.warnings).toEqual([expect.stringContaining('0.md:2: The check applied')])
+    expect(report.pages[1]?.saved).toEqual([{ name: 'shop.yaml', line: 2, isApplied: true }])
   })
 
   it('has the files of its own repository, but no other downloads', () => {
-    expect(report.commands.map(({ command, verdict }) => [command, verdict])).toEqual(commands)
+    expect(report.commands.map(({ command, verdict }) => [command, verdict])).toEqual([
+      ['kubectl apply -f shop.yaml', 'ok'],
+      ...commands,
+    ])
   })
 
-  it("reports a failure's error and its likely cause", () => {
-    const failure = { detail: 'error: early\n…\n5', mayFollowFrom: 'f.sh' }
-    expect(report.commands.at(-1)).toMatchObject(failure)
+  it("reports a failure's error, and blames no unrelated script", () => {
+    const { detail, mayFollowFrom } = report.commands.at(-1)!
+    expect([detail, mayFollowFrom]).toEqual(['error: early\n…\n5', undefined])
   })
 })
 
@@ -195,7 +214,7 @@ it('reports of the example what the guide says', async () => {
     new URL('../../../../docs/teach/workshops.md', import.meta.url),
     'utf8',
   )
-  const entry = /^\S+\.md:\d+: .*/gm
+  const entry = /^(\S+\.md:\d+: | {2}Works).*/gm
   expect([code, stdout.match(entry)]).toEqual([0, guide.match(entry)])
   expect(stdout).not.toContain('stand-in')
 })

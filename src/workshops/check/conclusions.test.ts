@@ -1,0 +1,96 @@
+import { beforeAll, describe, expect, it } from 'vitest'
+import { Engine } from '../../hosts/engine/engine'
+import { readCourse } from '../format/course'
+import { checkWorkshop } from './check-workshop'
+import type { Conclusion, WorkshopReport } from './report'
+import { formatReport } from './report-text'
+
+const commands = (...lines: string[]) => `\`\`\`sh\n${lines.join('\n')}\n\`\`\`\n`
+const pod = (name: string, rest = '') =>
+  `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${name}\nspec:\n  containers: [{name: a, image: nginx${rest}`
+
+const pages: Record<string, readonly [Conclusion, string]> = {
+  prose: ['works', 'Only words.'],
+  plain: ['works', commands('kubectl create namespace shop', 'kubectl logs <pod>')],
+  answers: [
+    'works',
+    commands(
+      'kubectl auth can-i delete nodes --as guest',
+      'kubectl get nodes | grep other',
+      'diff /etc/hosts /etc/passwd',
+    ),
+  ],
+  edited: ['works', commands('vim own.yaml', 'kubectl apply -f own.yaml')],
+  saved: ['works', `Save this as \`web.yaml\`:\n\n\`\`\`yaml\n${pod('web', '}]')}\n\`\`\`\n`],
+  ignored: ['works-with-differences', commands('cat /etc/hosts | tac -b >/dev/null 2>&1')],
+  'stand-in': ['works-with-differences', commands('kubectl create deploy a --image ann/app:1')],
+  dashboard: ['works-with-differences', commands('minikube dashboard')],
+  download: ['works-with-differences', commands('curl -O https://kubernetes.io/a.yaml')],
+  tolerated: ['works-with-differences', commands('podman ps || true')],
+  refused: [
+    'cannot-be-finished',
+    commands('kompose convert -o made.yaml', 'kubectl apply -f made.yaml', 'cat other.txt'),
+  ],
+  piped: ['cannot-be-finished', commands('python3 a.py 2>/dev/null | cat')],
+  placeholder: ['cannot-be-finished', commands('helm install <name> . --post-renderer ./a')],
+  volume: [
+    'cannot-be-finished',
+    commands(
+      `kubectl apply -f - <<EOF\n${pod('nfs', ', volumeMounts: [{name: a, mountPath: /a}]}]')}\n  volumes: [{name: a, iscsi: {targetPortal: "10.0.0.9:3260", iqn: "iqn.2001-04.a.b:c", lun: 0}}]\nEOF`,
+    ),
+  ],
+  mistake: ['look-at-it', commands('kubectl get pod absent | grep Running')],
+  'after-download': [
+    'look-at-it',
+    commands('curl -o b.yaml https://kubernetes.io/b', 'kubectl apply -f b.yaml'),
+  ],
+}
+
+describe('the check', () => {
+  let report: WorkshopReport
+  const on = (page: string) => report.commands.filter(({ file }) => file === `${page}.md`)
+
+  beforeAll(async () => {
+    const texts = Object.entries(pages).map(([name, [, text]]) => [`${name}.md`, text] as const)
+    const files = new Map(texts.map(([name, text]) => [name, new TextEncoder().encode(text)]))
+    const workshop = readCourse({ name: 'course', files, warnings: [] })
+    report = await checkWorkshop(workshop, {
+      startCluster(spec, download) {
+        const engine = new Engine({ spec, speed: 0, download, onFailure: expect.unreachable })
+        return { lab: engine, transport: engine.transport, close: () => engine.close() }
+      },
+      download: async () => ({ reason: 'denied', message: 'Downloads are off.' }),
+      onProgress() {},
+    })
+  })
+
+  it.each(Object.entries(pages))('concludes the page %s', (name, [conclusion]) => {
+    expect(report.pages.find(({ file }) => file === `${name}.md`)?.conclusion).toBe(conclusion)
+  })
+
+  it('names a cause only if that step would have made what is missing', () => {
+    expect(on('refused').map(({ mayFollowFrom, lacks }) => [mayFollowFrom, lacks])).toEqual([
+      [undefined, undefined],
+      ['refused.md:2', 'made.yaml'],
+      [undefined, undefined],
+    ])
+    expect(on('edited')[1]).toMatchObject({ verdict: 'needs-input', mayFollowFrom: 'edited.md:2' })
+  })
+
+  it("doesn't say ok for an ignored option whose notice was hidden", () => {
+    const gaps = [{ handling: 'ignored', kind: 'option', name: '-b' }]
+    expect(on('ignored')).toMatchObject([{ verdict: 'not-simulated', gaps }])
+  })
+
+  it('gives a stand-in to the command that created its Deployment', () => {
+    expect(on('stand-in')).toMatchObject([{ verdict: 'ok', gaps: [{ name: 'ann/app:1' }] }])
+    expect(report.standIns).toEqual(['ann/app:1'])
+  })
+
+  it('begins with the conclusions, and lists what it saved and what it left unplayed', () => {
+    const text = formatReport(report)
+    expect(text.split('\n')[1]).toMatch(/^ {2}Look at it +after-download\.md$/)
+    expect(text).toContain('saved.md:4: The check saved this block as web.yaml.')
+    expect(text).toContain('== prose.md: Works\nIt has no commands to play.')
+  })
+})
