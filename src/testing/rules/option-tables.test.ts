@@ -1,5 +1,5 @@
 // Every option in a program's table is read by the program, or is declared as
-// `unsimulated` or `redundant`.
+// `unsimulated` or `redundant`. A program also reads all its operands, or declares `operandsMax`.
 
 import fs from 'node:fs'
 import path from 'node:path'
@@ -76,6 +76,21 @@ function namesReadIn(statement: ts.Node, constants: readonly ts.Node[]): string[
   return [...strings.map(textOf), ...letters, ...keys]
 }
 
+/**
+ * Whether a statement takes the operands as a list, or names an `extra` one in order to reject it.
+ * Code that picks operands by position doesn't read those that follow.
+ */
+function readsAllOperands(statement: ts.Node): boolean {
+  const byPosition =
+    /\[(?:(?!\.\.\.|extra)[^[\]])*\] =\s+(options\.)?operands(?!\.filter)|operands(\[|\.(at|find)\(|\.length [=>]=* 0)|\{ operands \} =/g
+  return /\boperands\b/.test(
+    statement
+      .getText()
+      .replace(/^\s*(\/\/|\*).*/gm, '')
+      .replace(byPosition, ''),
+  )
+}
+
 /** The top-level statements of a set of files, and which of them refer to each other. */
 class Statements {
   readonly all: readonly ts.Statement[]
@@ -148,9 +163,17 @@ function findFaults(files: readonly (readonly [name: string, text: string])[]): 
         const declared = ['unsimulated', 'redundant'].flatMap((list) =>
           optionNames(textOf(propertyOf(table, list))),
         )
-        const read = statements
-          .programOf(statement)
-          .flatMap((other) => statements.namesReadIn(other))
+        const program = statements.programOf(statement)
+        const read = program.flatMap((other) => statements.namesReadIn(other))
+        const isParser = (other: ts.Node) =>
+          /\/shell\/(options|getopt)\.ts$/.test(other.getSourceFile().fileName)
+        const handlesOperands =
+          propertyOf(table, 'operandsMax') ||
+          !propertyOf(table, 'usage') ||
+          !program.some(
+            (other) => !isParser(other) && /parse(Options|ProgramFlags)\(/.test(other.getText()),
+          ) ||
+          program.some((other) => !isParser(other) && readsAllOperands(other))
         const accepted = acceptedOptions(table)
         const ignored = accepted.filter((name) => !read.includes(name) && !declared.includes(name))
         const unknown = declared.filter((name) => !accepted.includes(name))
@@ -158,6 +181,7 @@ function findFaults(files: readonly (readonly [name: string, text: string])[]): 
         const place = `${file.fileName.split('/src/').at(-1)}:${file.getLineAndCharacterOfPosition(table.getStart()).line + 1}`
         return [
           ...(ignored.length > 0 ? [`${place} ignores ${ignored.join(' ')}`] : []),
+          ...(handlesOperands ? [] : [`${place} ignores operands`]),
           ...(unknown.length > 0 ? [`${place} lacks ${unknown.join(' ')}`] : []),
         ]
       }),
@@ -172,11 +196,24 @@ it('finds an option that only another program reads', () => {
   expect(findFaults([['/src/x.ts', code]])).toEqual(['x.ts:1 ignores d fast', 'x.ts:1 lacks z'])
 })
 
-it('no program ignores an option silently', () => {
+it.each([
+  ['', 'options.operands.map(print)', []],
+  ['', 'const [name, extra] = options.operands', []],
+  ['operandsMax: 1', 'const [name] = options.operands', []],
+  ['', 'const [name] = options.operands', ['x.ts:1 ignores operands']],
+  ['', 'print(options.operands[0])', ['x.ts:1 ignores operands']],
+  ['', '', ['x.ts:1 ignores operands']],
+])('checks the operands of a table with "%s" and the code "%s"', (declared, body, faults) => {
+  const code = `const rules = { short: '', usage: '', ${declared} }
+    function one(process) { const options = parseOptions(process, rules); ${body} }`
+  expect(findFaults([['/src/x.ts', code]])).toEqual(faults)
+})
+
+it('no program ignores an option or an operand silently', () => {
   const files = ['userland', 'cli/login', 'cli/workstation']
     .flatMap(sourceFilesAt)
     .map((name) => [name, fs.readFileSync(name, 'utf8')] as const)
-    .filter(([, text]) => /short:|[oO]ptions\./.test(text))
+    .filter(([, text]) => /short:|[oO]ptions\.|operands/.test(text))
   expect(findFaults(files)).toEqual([])
 })
 

@@ -53,7 +53,10 @@ export class Options {
   }
 }
 
-type OptionError = { readonly [style in Style]: string }
+type OptionError = { readonly [style in Style]: string } & {
+  /** The option with its dashes, if the table lacks it. */
+  readonly unknown?: string
+}
 
 /**
  * Parses arguments into `options`. Returns the first error, in the wording of glibc for GNU and of
@@ -91,7 +94,12 @@ function parseShort(
     const name = arg[i] as string
     const kind = kindOf(name, short)
     if (kind === undefined) {
-      return { gnu: `invalid option -- '${name}'`, busybox: `unrecognized option: ${name}` }
+      const unknown = `-${name}`
+      return {
+        gnu: `invalid option -- '${name}'`,
+        busybox: `unrecognized option: ${name}`,
+        unknown,
+      }
     }
     const value = kind ? arg.slice(i + 1) || (kind === ':' ? rest.pop() : undefined) : undefined
     if (kind === ':' && value === undefined) {
@@ -119,6 +127,7 @@ function parseLong(
     return {
       gnu: `unrecognized option '--${arg}'`,
       busybox: `unrecognized option: ${arg}`,
+      unknown: `--${prefix}`,
     }
   }
   const letterOf = (other: string) => /^[^:]/.exec(long[other] ?? '')?.[0]

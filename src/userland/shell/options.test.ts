@@ -10,6 +10,7 @@ const rules: OptionRules = {
   usage: '[-ac] [FILE]...',
   gnu: { short: 'Z', long: { quick: 'q' } },
   unsimulated: 'q plain',
+  operandsMax: 2,
   usageExitCodes: { gnu: 2 },
 }
 
@@ -35,6 +36,7 @@ const run = (line: string) => {
 }
 
 const usage = '# Usage: ls [-ac] [FILE]...'
+const unknown = "is unknown, or Kubarium doesn't simulate it"
 const hint = "Try '/gnu/ls --help' for more information."
 
 it.each([
@@ -42,15 +44,19 @@ it.each([
   ['ls -ab5 -b 6 -ac7 -c x', '0 a= b=5 b=6 a= c=7 c= | x'],
   ['ls --bytes 5 --bytes=a=b --b= x', '0 b=5 b=a=b b= | x'],
   ['ls --al --exclude -z --color --colour=red - -- -a', '0 a= exclude=-z color= colour=red | - -a'],
-  ['ls -z', `1 ls: unrecognized option: z\n${usage}`],
-  ['ls --zoo=1', `1 ls: unrecognized option: zoo=1\n${usage}`],
+  ['ls -z', `1 ls: unrecognized option: z\n${usage}\nls: -z ${unknown}`],
+  ['ls --zoo=1', `1 ls: unrecognized option: zoo=1\n${usage}\nls: --zoo ${unknown}`],
+  ['ls -Z', `1 ls: unrecognized option: Z\n${usage}`],
   ['ls -ab', `1 ls: option requires an argument: b\n${usage}`],
   ['ls --col', `1 ls: option is ambiguous: col\n${usage}`],
   ['ls --all=x', `1 ls: option does not take an argument: all\n${usage}`],
   ['ls', `1 ${usage}`],
   ['ls --help', `0 ${usage}`],
-  ['/gnu/ls -az', `2 /gnu/ls: invalid option -- 'z'\n${hint}`],
-  ['/gnu/ls --zoo=1', `2 /gnu/ls: unrecognized option '--zoo=1'\n${hint}`],
+  ['/gnu/ls -az', `2 /gnu/ls: invalid option -- 'z'\n${hint}\n/gnu/ls: -z ${unknown}`],
+  [
+    '/gnu/ls --zoo=1',
+    `2 /gnu/ls: unrecognized option '--zoo=1'\n${hint}\n/gnu/ls: --zoo ${unknown}`,
+  ],
   ['/gnu/ls -b', `2 /gnu/ls: option requires an argument -- 'b'\n${hint}`],
   ['/gnu/ls --byt', `2 /gnu/ls: option '--bytes' requires an argument\n${hint}`],
   ['/gnu/ls --all=x', `2 /gnu/ls: option '--all' doesn't allow an argument\n${hint}`],
@@ -63,6 +69,12 @@ it.each([
   ['/gnu/ls x --help', '0 Usage: /gnu/ls [-ac] [FILE]...'],
 ])('%s', (line, expected) => {
   expect(run(line)).toBe(expected)
+})
+
+it('prints a notice for the operands that the program leaves out', () => {
+  expect(computer.run(['/gnu/ls', 'a', 'b', 'c', 'd']).stderr).toBe(
+    `/gnu/ls: Kubarium doesn't simulate "c d" here, so it has no effect\n`,
+  )
 })
 
 it('prints one notice for the unsimulated options, and runs the program', () => {

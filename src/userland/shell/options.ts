@@ -1,6 +1,13 @@
 import { ignoredOptions, optionNames } from '../../api/machinery/not-simulated'
 import type { Task } from '../../sim/task'
-import { type Gap, type ProgramError, recordError } from '../../std/gap'
+import {
+  type Gap,
+  type GapKind,
+  ignoredGap,
+  type ProgramError,
+  recordError,
+  refusedGap,
+} from '../../std/gap'
 import { type OptionNames, Options, parseOptionsInto } from './getopt'
 import type { Process, Style } from './process'
 
@@ -19,6 +26,11 @@ export interface OptionRules extends OptionNames {
   readonly unsimulated?: string
   /** The options whose real effect already holds here, such as `cp -f`. They get no notice. */
   readonly redundant?: string
+  /**
+   * How many operands the program reads. Further ones print a notice. Undefined if it reads or
+   * rejects them all, which `option-tables.test.ts` checks.
+   */
+  readonly operandsMax?: number
   /** The exit code for usage errors in each variant. Defaults to 1. */
   readonly usageExitCodes?: { readonly [style in Style]?: number }
 }
@@ -35,20 +47,30 @@ export function* parseOptions(
   const isGnu = process.style === 'gnu'
   const options = new Options()
   const { short, long, gnu = {} } = rules
-  const extra = isGnu ? gnu : {}
-  const names = { short: short + (extra.short ?? ''), long: { ...long, ...extra.long } }
-  const error = parseOptionsInto(options, args, names)
+  const allNames = { short: short + (gnu.short ?? ''), long: { ...long, ...gnu.long } }
+  const error = parseOptionsInto(options, args, isGnu ? allNames : rules)
   if (isGnu ? options.has('help') : args.length === 1 && args[0] === '--help') {
     yield* (isGnu ? process.output : process.errors).write(usageText(process, rules))
     return 0
   }
   if (error) {
     yield* process.reportError(isGnu ? error.gnu : error.busybox)
-    return yield* reportUsageError(process, rules)
+    const code = yield* reportUsageError(process, rules)
+    // Busybox is known to lack the additional options of the GNU variant.
+    const unknown =
+      error.unknown && parseOptionsInto(new Options(), [error.unknown], allNames)?.unknown
+    if (unknown) yield* reportGap(process, unknownGap('option', unknown))
+    return code
   }
   if (rules.unsimulated) yield* reportUnsimulated(process, unsimulatedSpellings(options, rules))
+  if (rules.operandsMax !== undefined)
+    yield* reportIgnoredOperands(process, options.operands.slice(rules.operandsMax))
   return options
 }
+
+/** The gap for a name that a program rejects, but that the real program may know. */
+export const unknownGap = (kind: GapKind, name: string): Gap =>
+  refusedGap(kind, name, `${name} is unknown, or Kubarium doesn't simulate it`)
 
 /** Returns the options on a command line that have no effect, as the user wrote them. */
 export function unsimulatedSpellings(options: Options, rules: OptionRules): readonly string[] {
@@ -70,6 +92,16 @@ export function* reportUnsimulated(
 ): Task<void> {
   const gap = ignoredOptions(names, noun)
   if (gap) yield* reportGap(process, gap)
+}
+
+/** Like `reportUnsimulated`, for the words of a selector or other operands. */
+export function* reportIgnoredOperands(process: Process, words: readonly string[]): Task<void> {
+  const name = words.join(' ')
+  if (name === '') return
+  yield* reportGap(
+    process,
+    ignoredGap('operand', name, `Kubarium doesn't simulate "${name}" here, so it has no effect`),
+  )
 }
 
 /**

@@ -79,7 +79,7 @@ const relativePattern =
 
 const phrases: readonly Phrase[] = [
   [
-    /^(\d{4})-(\d\d?)-(\d\d?)(?:t(?=\d)|(?!\d))/,
+    /^(\d{4})(?:[-/]|(?=\d{4}\b))(\d\d?)[-/]?(\d\d?)(?:t(?=\d)|(?!\d))/,
     (parsed, [, year, month, date]) => {
       parsed.date = dayOf(Number(year), Number(month), Number(date)) ?? Number.NaN
     },
@@ -90,16 +90,34 @@ const phrases: readonly Phrase[] = [
       parsed.date = dayOf(Number(year), Number(month), Number(date)) ?? Number.NaN
     },
   ],
+  [
+    /^(1[0-2]|0?[1-9])(?::(\d\d)(?::(\d\d))?)?\s*([ap])m\b/,
+    (parsed, [, hour, minute = '0', second, half]) => {
+      parsed.clock = timeOfDay([
+        '',
+        `${(Number(hour) % 12) + (half === 'p' ? 12 : 0)}`,
+        minute,
+        second,
+      ])
+    },
+  ],
   // A signed number after a time of day is its time zone offset, as in `10:00 +2`.
   [
-    /^(\d\d?):(\d\d)(?::(\d\d)(?:[.,]\d+)?)?(?:\s*([+-])(\d\d?):?(\d\d)?(?!\d))?/,
+    /^(2[0-3]|[01]?\d):([0-5]\d)(?::([0-5]\d)(?:[.,]\d+)?)?(?:\s*([+-])(\d\d?):?(\d\d)?(?!\d))?/,
     (parsed, match) => {
       const [, , , , sign, hours, minutes = '0'] = match
       parsed.clock = timeOfDay(match)
       if (sign) parsed.shift -= Number(`${sign}1`) * timeOfDay(['', hours, minutes])
     },
   ],
-  [/^(z|utc|gmt|now|today)\b/, () => {}],
+  [/^(z|utc?|gmt|now|today)\b/, () => {}],
+  [
+    /^(ces?t|[ecmp][sd]t)\b/,
+    (parsed, [, zone = '']) => {
+      const standard = zone.startsWith('ce') ? 1 : -5 - 'ecmp'.indexOf(zone.charAt(0))
+      parsed.shift -= seconds(3_600 * (standard + (/^cest|dt$/.test(zone) ? 1 : 0)))
+    },
+  ],
   [
     /^(yesterday|tomorrow)\b/,
     (parsed, [, name]) => {
@@ -108,7 +126,7 @@ const phrases: readonly Phrase[] = [
   ],
   [relativePattern, applyRelative],
   [
-    /^(\d\d?)\s+([a-z]{3})[a-z]*(?:\s+(\d{4}))?/,
+    /^(\d\d?)[\s-]+([a-z]{3})[a-z]*(?:[\s-]+(\d{4}))?/,
     (parsed, [, date, month, year]) => {
       parsed.date = namedDay(month, date, year, parsed.now)
     },
@@ -127,9 +145,9 @@ const phrases: readonly Phrase[] = [
       parsed.date = namedDay(month, date, year, parsed.now)
     },
   ],
-  // A trailing year, as in the default output of `date`.
+  // A year after the time of day, as `date` and `openssl` print it.
   [
-    /^(\d{4})$/,
+    /^(\d{4})\b/,
     (parsed, [, year = '']) => {
       if (parsed.date !== undefined) parsed.date = inYear(parsed.date, Number(year))
     },

@@ -10,6 +10,7 @@ export const stats: Command = {
     short: 'ao:p:s:w',
     long: { all: 'a', id: ':', label: ':', output: 'o', pod: 'p', seconds: 's', watch: 'w' },
     unsimulated: 'a o w',
+    operandsMax: 1,
     usage: '[command options] [ID]',
   },
   *run({ process, cri, options }) {

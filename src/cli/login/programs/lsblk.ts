@@ -6,7 +6,7 @@ import { hardwareOf } from '../../../userland/shell/hardware'
 import { type OptionRules, parseOptions } from '../../../userland/shell/options'
 import type { Program } from '../../../userland/shell/process'
 
-const rules: OptionRules = { short: 'b', long: { bytes: 'b' }, usage: '[-b]' }
+const rules: OptionRules = { short: 'b', long: { bytes: 'b' }, operandsMax: 0, usage: '[-b]' }
 /** Linux reserves this many minor numbers for each SCSI disk and its partitions. */
 const minorsPerDisk = 16
 

@@ -31,7 +31,13 @@ export function* requestShutdown(
 
 export function powerCommand(env: ProcessEnv, action: PowerAction): Program {
   return function* (process) {
-    const rules = { short: 'f', long: { force: 'f' }, unsimulated: 'f', usage: '[OPTIONS...]' }
+    const rules = {
+      short: 'f',
+      long: { force: 'f' },
+      unsimulated: 'f',
+      operandsMax: 0,
+      usage: '[OPTIONS...]',
+    }
     const options = yield* parseOptions(process, rules)
     return typeof options === 'number' ? options : yield* requestShutdown(env, process, action)
   }
@@ -40,7 +46,13 @@ export function powerCommand(env: ProcessEnv, action: PowerAction): Program {
 export function shutdown(env: ProcessEnv): Program {
   return function* (process) {
     const long = { poweroff: 'P', reboot: 'r' }
-    const rules = { short: 'hPr', long, redundant: 'h P', usage: '[OPTIONS...] [TIME]' }
+    const rules = {
+      short: 'hPr',
+      long,
+      redundant: 'h P',
+      operandsMax: 1,
+      usage: '[OPTIONS...] [TIME]',
+    }
     const options = yield* parseOptions(process, rules)
     if (typeof options === 'number') return options
     const action = options.has('r') ? 'reboot' : 'poweroff'

@@ -41,6 +41,7 @@ const optionNames: OptionRules = {
   },
   unsimulated: 'v M cpu-method vm-method',
   redundant: 'vm-keep vm-populate',
+  operandsMax: 0,
   usage: '[OPTION [ARG]]',
 }
 const stressorGap = refusedGap(

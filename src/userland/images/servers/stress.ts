@@ -35,6 +35,7 @@ const optionNames: OptionRules = {
   },
   unsimulated: 'v backoff vm-stride',
   redundant: 'vm-keep',
+  operandsMax: 0,
   usage: '[OPTION [ARG]]',
 }
 const usage =

@@ -9,6 +9,7 @@ const rules: OptionRules = {
   short: 'l:o:',
   gnu: { short: 'x', long: { length: 'l', offset: 'o', posix: 'x' } },
   redundant: 'x',
+  operandsMax: 1,
   usage: '[-o OFS] -l LEN FILE',
 }
 

@@ -8,6 +8,7 @@ import { joinPath } from './paths'
 const rules: OptionRules = {
   short: 'dqtup:',
   gnu: { long: { directory: 'd', quiet: 'q', 'dry-run': 'u', tmpdir: '::', suffix: ':' } },
+  operandsMax: 1,
   usage: '[-dt] [-p DIR] [TEMPLATE]',
 }
 

@@ -13,6 +13,7 @@ const rules: OptionRules = {
   long: { bind: 'B' },
   unsimulated: 'a l f v',
   redundant: 'w n s',
+  operandsMax: 2,
   usage: '[OPTIONS] [-o OPT] DEVICE NODE',
 }
 

@@ -63,10 +63,11 @@ export function* rm(process: Process): Task<number> {
 
 /** The `unlink` program, which removes a single file. */
 export function* unlink(process: Process): Task<number> {
-  const options = yield* parseOptions(process, { short: '', usage: 'FILE' })
+  const unlinkRules = { short: '', usage: 'FILE' }
+  const options = yield* parseOptions(process, unlinkRules)
   if (typeof options === 'number') return options
-  const [path] = options.operands
-  if (path === undefined)
-    return yield* reportUsageError(process, { short: '', usage: 'FILE' }, 'missing operand')
+  const [path, extra] = options.operands
+  if (path === undefined) return yield* reportUsageError(process, unlinkRules, 'missing operand')
+  if (extra) return yield* reportUsageError(process, unlinkRules, `extra operand '${extra}'`)
   return (yield* removeAll(process, path, {})) ? 0 : 1
 }

@@ -1,4 +1,5 @@
 import type { Task } from '../../../../sim/task'
+import { refusedGap } from '../../../../std/gap'
 import { type Errno, errorText } from '../../../files/errno'
 import { FileSystem, type UserFiles } from '../../../files/file-system'
 import type { Mounts } from '../../../files/walk'
@@ -52,7 +53,13 @@ function openNamespace(process: Process, path: string, kind: string): Target | s
   if (files.user.uid !== 0 || lacksCapability(computer, 'SYS_PTRACE')) return openError('EACCES')
   if (target.namespaces && target.rootMounts)
     return { ...target.namespaces, mounts: target.rootMounts() }
-  return "Kubarium simulates only a node's services as targets. For a container, use crictl exec or kubectl debug"
+  return computer.recordGap(
+    refusedGap(
+      'operand',
+      path,
+      "Kubarium simulates only a node's services as targets. For a container, use crictl exec or kubectl debug",
+    ),
+  )
 }
 
 /** Moves the process to the selected namespaces. Returns its files there, or an error message. */

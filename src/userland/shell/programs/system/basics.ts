@@ -27,6 +27,7 @@ export function* pwd(process: Process): Task<number> {
 const ttyRules: OptionRules = {
   short: 's',
   long: { silent: 's', quiet: 's' },
+  operandsMax: 0,
   usage: '[-s]',
   usageExitCodes: { busybox: 2, gnu: 2 },
 }
@@ -75,6 +76,7 @@ const sttyRules = {
   short: 'agF:',
   long: { all: 'a', save: 'g', file: 'F' },
   unsimulated: 'g F',
+  operandsMax: 0,
   usage: '[-a|g] [-F DEVICE] [SETTING]...',
 }
 
@@ -135,6 +137,7 @@ export function* mountpoint(process: Process): Task<number> {
   const options = yield* parseOptions(process, {
     short: 'qdxn',
     unsimulated: 'd x n',
+    operandsMax: 1,
     usage: '[-q] { [-dn] DIR | -x DEVICE }',
   })
   if (typeof options === 'number') return options

@@ -4,7 +4,7 @@ import type { Task } from '../../../../sim/task'
 import type { Micros } from '../../../../sim/time'
 import { formatDate } from '../../dates'
 import type { Options } from '../../getopt'
-import { type OptionRules, parseOptions, reportUsageError } from '../../options'
+import { type OptionRules, parseOptions, reportUnsimulated, reportUsageError } from '../../options'
 import { parseDate } from '../../parse-date'
 import type { Process } from '../../process'
 
@@ -16,7 +16,6 @@ const rules: OptionRules = {
     long: { 'iso-8601': 'I', 'rfc-3339': ':', 'rfc-email': 'R', 'rfc-2822': 'R', file: 'f' },
   },
   unsimulated: 'D f',
-  redundant: 'u',
   usage: '[OPTIONS] [+FMT] [[-s] TIME]',
 }
 
@@ -58,6 +57,10 @@ export function* date(process: Process): Task<number> {
     yield* process.reportError(`${message}: Operation not permitted`)
     return 1
   }
+  // Busybox's images have no zone files, so only an offset has an effect there.
+  const zone = process.variables.get('TZ') ?? ''
+  const isUtc = /^:?(Etc\/)?(UTC0?|GMT0?|)$/.test(zone) || !(isGnu || /\d/.test(zone))
+  if (!isUtc && !options.has('u')) yield* reportUnsimulated(process, [`TZ=${zone}`])
   const time = yield* resolveTime(process, options)
   if (time === undefined) return 1
   const format = formatOf(options, formats[0])

@@ -15,6 +15,7 @@ const rules: OptionRules = {
   },
   unsimulated: 'c r n s H w x L l',
   redundant: 'k',
+  operandsMax: 0,
   usage: '[-cr] [-n LEVEL] [-s SIZE]',
 }
 

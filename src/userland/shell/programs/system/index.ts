@@ -36,6 +36,10 @@ import { login, su, sudo } from './su'
 import { top } from './top'
 
 const vi = lazyProgram(new LazyModule(() => import('./vi')), (module) => module.vi)
+const hostnamectl = lazyProgram(
+  new LazyModule(() => import('./hostnamectl')),
+  (module) => module.hostnamectl,
+)
 const tput = lazyProgram(new LazyModule(() => import('./tput')), (module) => module.tput)
 
 /**
@@ -53,6 +57,7 @@ export const systemPrograms = {
   free,
   groups,
   hostname,
+  hostnamectl,
   id,
   logger,
   nice,

@@ -12,6 +12,7 @@ const rules: OptionRules = {
   gnu: { short: 'i::p:nPtu:c:a' },
   unsimulated: 'u c a',
   redundant: 'n P',
+  operandsMax: 0,
   usage: '',
 }
 

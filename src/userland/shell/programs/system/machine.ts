@@ -5,10 +5,10 @@ import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { machineLoad } from '../../cpu/machine-load'
 import { formatDate } from '../../dates'
-import { hardwareOf, kernelBuild } from '../../hardware'
+import { canChangeKernel, hardwareOf, kernelBuild } from '../../hardware'
 import { memoryOf, swapKbOf } from '../../kernel-files'
 import { hostnameOf } from '../../namespaces'
-import { type OptionRules, parseOptions, reportUsageError } from '../../options'
+import { type OptionRules, parseOptions, reportUnsimulated, reportUsageError } from '../../options'
 import type { Computer, Process } from '../../process'
 
 const unameRules: OptionRules = {
@@ -91,6 +91,7 @@ const hostnameRules: OptionRules = {
     },
   },
   unsimulated: 'A a y b',
+  operandsMax: 1,
   usage: '[-sidf] [HOSTNAME | -F FILE]',
 }
 
@@ -98,7 +99,10 @@ export function* hostname(process: Process): Task<number> {
   const options = yield* parseOptions(process, hostnameRules)
   if (typeof options === 'number') return options
   const { computer, style } = process
-  if (options.operands.length > 0 || options.has('F')) {
+  const [newName = options.value('F')] = options.operands
+  if (newName !== undefined) {
+    if (canChangeKernel(process, 'SYS_ADMIN') && !hardwareOf(computer).limits)
+      return yield* setHostname(process, newName)
     const gnuMessage = 'you must be root to change the host name'
     yield* process.reportError(
       style === 'gnu' ? gnuMessage : 'sethostname: Operation not permitted',
@@ -116,6 +120,12 @@ export function* hostname(process: Process): Task<number> {
     I: `${address} `,
   }
   yield* process.print(`${outputs[option ?? ''] ?? hostnameOf(process)}\n`)
+  return 0
+}
+
+/** A machine keeps its name, so a change only prints a notice. */
+export function* setHostname(process: Process, name: string): Task<number> {
+  if (name !== hostnameOf(process)) yield* reportUnsimulated(process, ['a change of the host name'])
   return 0
 }
 
@@ -154,6 +164,7 @@ export function* uptime(process: Process): Task<number> {
   const options = yield* parseOptions(process, {
     short: '',
     gnu: { short: 'ps', long: { pretty: 'p', since: 's' } },
+    operandsMax: 0,
     usage: '',
   })
   if (typeof options === 'number') return options
@@ -181,6 +192,7 @@ const freeRules: OptionRules = {
     long: { human: 'h', mebi: 'm', gibi: 'g', kibi: 'k', bytes: 'b', total: 't', wide: 'w' },
   },
   unsimulated: 'w t s c l',
+  operandsMax: 0,
   usage: '[-bkmgh]',
 }
 
@@ -232,6 +244,7 @@ export function* vmstat(process: Process): Task<number> {
     short: 'wansdt',
     unsimulated: 'w a s d t',
     redundant: 'n',
+    operandsMax: 2,
     usage: '[options] [delay [count]]',
   })
   if (typeof options === 'number') return options

@@ -31,6 +31,7 @@ const rules: OptionRules = {
     signal: ':',
   },
   unsimulated: 'A s g t',
+  operandsMax: 1,
   usage: '[-flanovx] [-s SID|-P PPID|PATTERN]',
   usageExitCodes: { gnu: 2 },
 }

@@ -11,6 +11,7 @@ const busyboxRules: OptionRules = {
   short: 'o:Tlwefa',
   unsimulated: 'T l',
   redundant: 'w e f a',
+  operandsMax: Number.POSITIVE_INFINITY,
   usage: '[-o COL1,COL2=HEADER] [-T]',
 }
 
@@ -56,6 +57,7 @@ const rules: OptionRules = {
   },
   unsimulated: 'l O t g H j L T d r N c m y Z M cols width columns',
   redundant: 'headers',
+  operandsMax: 0,
   usage: '[options]',
 }
 

@@ -18,6 +18,7 @@ const rules: OptionRules = {
   short: 'bHn:d:mi',
   gnu: { short: 'p:u:co:w::1' },
   unsimulated: 'H m i p u c o w 1',
+  operandsMax: 0,
   usage: '[-bH] [-n COUNT] [-d SECONDS]',
 }
 

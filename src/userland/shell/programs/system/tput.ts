@@ -1,5 +1,8 @@
 // ncurses' `tput`. Every terminal type but `dumb` has xterm's capabilities.
+
 import type { Task } from '../../../../sim/task'
+import { refusedGap } from '../../../../std/gap'
+import { reportGap } from '../../options'
 import type { Process } from '../../process'
 
 const csi = '\x1b['
@@ -47,9 +50,8 @@ export function* tput(process: Process): Task<number> {
   for (const [name = '', ...parameters] of requests.map((request) => request.split(' '))) {
     const text = numbers.has(name) ? `${numbers.get(name)}\n` : expand(name, parameters.map(Number))
     if (text === undefined) {
-      yield* process.reportError(
-        `unknown terminfo capability '${name}' (Kubarium has the common ones)`,
-      )
+      const notice = `unknown terminfo capability '${name}' (Kubarium has the common ones)`
+      yield* reportGap(process, { ...refusedGap('operand', name, notice), isDisplayOnly: true })
       return 4
     }
     if (type === 'dumb' && !numbers.has(name) && !dumbStrings.has(name)) return 1

@@ -9,7 +9,11 @@ const nameOf = (reference: string): string => reference.replace(/\W/g, '')
 
 /** GNU gettext's `envsubst`. If an argument lists variables, only those are substituted. */
 export function* envsubst(process: Process): Task<number> {
-  const options = yield* parseOptions(process, { short: '', usage: '[SHELL-FORMAT]' })
+  const options = yield* parseOptions(process, {
+    short: '',
+    operandsMax: 1,
+    usage: '[SHELL-FORMAT]',
+  })
   if (typeof options === 'number') return options
   const [format] = options.operands
   const selected = (format?.match(references) ?? []).map(nameOf)

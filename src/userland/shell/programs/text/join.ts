@@ -18,13 +18,13 @@ type Row = readonly Bytes[]
 export function* join(process: Process): Task<number> {
   const options = yield* parseProgramFlags(process, rules)
   if (typeof options === 'number') return options
-  const [first, second, third] = options.operands
+  const [first, second, extra] = options.operands
   if (second === undefined) {
     const after = first === undefined ? '' : ` after '${first}'`
     return yield* reportUsageError(process, rules, `missing operand${after}`)
   }
-  if (third !== undefined)
-    return yield* reportUsageError(process, rules, `extra operand '${third}'`)
+  if (extra !== undefined)
+    return yield* reportUsageError(process, rules, `extra operand '${extra}'`)
   const fields = [options.value('1'), options.value('2')].map(
     (item) => item ?? options.value('j') ?? '1',
   )

@@ -21,6 +21,7 @@ const rules = {
     'additional-suffix': ':',
     verbose: '',
   },
+  operandsMax: 2,
   usage: '[OPTION]... [FILE [PREFIX]]',
 }
 

@@ -23,6 +23,7 @@ const rules = {
       'check-chars': 'w',
     },
   },
+  operandsMax: 2,
   usage: '[-cduiz] [-f,s,w N] [FILE [OUTFILE]]',
 }
 

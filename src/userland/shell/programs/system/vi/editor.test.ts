@@ -9,7 +9,9 @@ import { ViSession } from './session'
  */
 function applyKeys(content: string, keys: string): ViEditor {
   const denied = () => ({ ok: false, error: 'EACCES' }) as const
-  const editor = new ViEditor(new ViSession(content, { read: denied, write: denied }))
+  const editor = new ViEditor(
+    new ViSession(content, { read: denied, write: denied }, { recordGap: ({ notice }) => notice }),
+  )
   const codes: { readonly [symbol: string]: string } = {
     '␛': '\x1b',
     '⏎': '\r',

@@ -1,3 +1,4 @@
+import { recordError } from '../../../../../std/gap'
 import {
   type Block,
   deleteBlock,
@@ -24,7 +25,7 @@ import {
   spanOf,
 } from './operators'
 import type { ViSession } from './session'
-import { indentOf, inOrder, type Position, ViError } from './text-buffer'
+import { indentOf, inOrder, type Position, ViError, viGap } from './text-buffer'
 
 const countMax = 10_000
 const ctrlV = '\x16'
@@ -102,7 +103,7 @@ export class ViEditor {
       }
     } catch (error) {
       if (!(error instanceof ViError)) throw error
-      session.message = error.message
+      session.message = recordError(session.recorder, error)
     }
     if (this.mode === 'insert') return
     session.text.moveTo(session.text)
@@ -320,4 +321,4 @@ const toggleCase = (letter: string): string =>
   letter === letter.toUpperCase() ? letter.toLowerCase() : letter.toUpperCase()
 
 const notSimulated = (keys: string): ViError =>
-  new ViError(`"${keys}" is not simulated. Type i to insert, :wq to save, :q! to quit.`)
+  new ViError(viGap(keys, `"${keys}"`, '. Type i to insert, :wq to save, :q! to quit.'))

@@ -1,6 +1,7 @@
 // The ex commands of vi, which are typed after `:`.
 
 import { bytesOf, textOf } from '../../../../../std/bytes'
+import { refusedGap } from '../../../../../std/gap'
 import { errorText } from '../../../../files/errno'
 import { parseReplacement } from '../../text/sed/parser'
 import { substitute as substituteIn } from '../../text/sed/substitute'
@@ -8,7 +9,7 @@ import { shift } from './operators'
 import { compilePattern, patternNotFound } from './search'
 import type { ViSession } from './session'
 import { expandTabs, setOptions } from './settings'
-import { type Rows, TextBuffer, ViError } from './text-buffer'
+import { type Rows, TextBuffer, ViError, viGap } from './text-buffer'
 
 interface ExCall {
   readonly rows: Rows
@@ -38,7 +39,7 @@ const commands: { readonly [names: string]: (session: ViSession, call: ExCall) =
     session.exitCode = 0
   },
   'e[dit]': (session, call) => {
-    if (call.argument) throw new ViError('Editing a second file is not simulated')
+    if (call.argument) throw new ViError(viGap(':e FILE', 'Editing a second file'))
     checkWritten(session, call)
     session.text.revert()
   },
@@ -75,7 +76,7 @@ export function runExCommand(session: ViSession, line: string): void {
     return
   }
   const [, run] = Object.entries(commands).find(([names]) => isAbbreviation(name, names)) ?? []
-  if (!run || argument.startsWith('!')) throw new ViError(`"${line.trim()}" is not simulated`)
+  if (!run || argument.startsWith('!')) throw new ViError(viGap(line.trim()))
   if (rows.last >= session.text.lines.length) throw new ViError('E16: Invalid range')
   run(session, { rows, isForced: bang === '!', argument })
 }
@@ -109,7 +110,7 @@ function writeFile(session: ViSession, { rows, argument, isForced }: ExCall): vo
   const path = argument.trim() || session.path
   if (path === undefined) throw new ViError('E32: No file name')
   if (text.linesIn(rows).length < text.lines.length)
-    throw new ViError('Writing a range of lines is not simulated')
+    throw new ViError(viGap(':RANGE w', 'Writing a range of lines'))
   if (path === session.path && settings.readonly && !isForced)
     throw new ViError("E45: 'readonly' option is set (add ! to override)")
   const content = bytesOf(text.content)
@@ -141,7 +142,7 @@ function runGlobal(session: ViSession, call: ExCall, isMatchWanted: boolean): vo
   const [, name = '', rest = ''] = /^([a-z]*)\s*(.*)$/s.exec(command) ?? []
   const isDelete = isAbbreviation(command, 'd[elete]')
   if (!isDelete && !isAbbreviation(name, 's[ubstitute]'))
-    throw new ViError('After :g or :v, only d and s are simulated')
+    throw new ViError(refusedGap('program', 'vi :g', 'After :g or :v, only d and s are simulated'))
   const expression = compilePattern(session, pattern)
   const isChosen = (line: string) => Boolean(expression.search(bytesOf(line), 0)) === isMatchWanted
   const lines = text.linesIn(rows)
@@ -169,7 +170,10 @@ function afterPattern(argument: string): string {
 function substitute(session: ViSession, { rows, argument, isChosen }: ExCall): void {
   const { text } = session
   const [pattern = '', replacement = '', flags = ''] = splitAtDelimiter(argument)
-  if (/[^gie ]/.test(flags)) throw new ViError(`The flags "${flags}" are not simulated: use g or i`)
+  if (/[^gie ]/.test(flags))
+    throw new ViError(
+      refusedGap('option', flags, `The flags "${flags}" are not simulated: use g or i`),
+    )
   const expression = compilePattern(session, pattern, flags.includes('i'))
   const withLineBreaks = replacement.replace(/\\./g, (pair) => (pair === '\\r' ? '\n' : pair))
   const pieces = parseReplacement(withLineBreaks, true)

@@ -1,7 +1,7 @@
 import { type Task, wait } from '../../../../../sim/task'
 import { textOf } from '../../../../../std/bytes'
 import { errorText } from '../../../../files/errno'
-import { parseOptions } from '../../../options'
+import { parseOptions, reportIgnoredOperands } from '../../../options'
 import type { Process } from '../../../process'
 import { keyboardOf } from '../../text/terminal-streams'
 import { ViEditor } from './editor'
@@ -17,13 +17,18 @@ export function* vi(process: Process): Task<number> {
     usage: '[-c CMD] [-R] [+LINE] [FILE]',
   })
   if (typeof options === 'number') return options
-  const path = options.operands.find((operand) => operand[0] !== '+')
+  const [path, ...others] = options.operands.filter((operand) => operand[0] !== '+')
+  yield* reportIgnoredOperands(process, others)
   const content = path === undefined ? undefined : process.files.read(path)
   if (content && !content.ok && content.error !== 'ENOENT') {
     yield* process.reportError(`'${path}' ${errorText(content.error)}`)
     return 1
   }
-  const session = new ViSession(content?.ok ? textOf(content.value) : '', process.files)
+  const session = new ViSession(
+    content?.ok ? textOf(content.value) : '',
+    process.files,
+    process.computer,
+  )
   session.path = path
   session.settings.readonly = options.has('R')
   if (content?.ok === false) session.message = `"${path}" [New]`

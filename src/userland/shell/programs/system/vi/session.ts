@@ -1,3 +1,4 @@
+import type { GapRecorder } from '../../../../../std/gap'
 import type { UserFiles } from '../../../../files/file-system'
 import { defaultSettings, type Settings } from './settings'
 import { type Rows, TextBuffer } from './text-buffer'
@@ -12,6 +13,7 @@ interface Register {
 export class ViSession {
   readonly text: TextBuffer
   readonly files: Pick<UserFiles, 'read' | 'write'>
+  readonly recorder: GapRecorder
   readonly settings: Settings = { ...defaultSettings }
   /** The path of the file being edited. Undefined if the buffer has no file name yet. */
   path: string | undefined
@@ -25,8 +27,9 @@ export class ViSession {
   /** Undefined until the user quits. */
   exitCode: number | undefined
 
-  constructor(content: string, files: ViSession['files']) {
+  constructor(content: string, files: ViSession['files'], recorder: GapRecorder) {
     this.text = new TextBuffer(content)
     this.files = files
+    this.recorder = recorder
   }
 }

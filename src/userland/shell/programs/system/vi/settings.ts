@@ -1,4 +1,4 @@
-import { ViError } from './text-buffer'
+import { ViError, viGap } from './text-buffer'
 
 /** The options of `:set`, under Vim's names. */
 export const defaultSettings = {
@@ -32,7 +32,7 @@ const widthMax = 100
 /** Applies the words after `:set`, such as `et sw=2 nonu`. Throws at the end if any was rejected. */
 export function setOptions(settings: Settings, words: string): void {
   const rejected = words.split(/\s+/).filter((word) => !setOption(settings, word))
-  if (rejected.length > 0) throw new ViError(`":set ${rejected.join(' ')}" is not simulated`)
+  if (rejected.length > 0) throw new ViError(viGap(`:set ${rejected.join(' ')}`))
 }
 
 function setOption(settings: Settings, word: string): boolean {

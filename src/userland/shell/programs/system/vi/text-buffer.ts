@@ -1,3 +1,5 @@
+import { type Gap, ProgramError, refusedGap } from '../../../../../std/gap'
+
 export interface Position {
   readonly row: number
   readonly column: number
@@ -15,7 +17,11 @@ interface Revision {
 }
 
 /** A command that failed. Its message replaces the status line. */
-export class ViError extends Error {}
+export class ViError extends ProgramError {}
+
+/** The gap for keys or an ex command. `subject` names them in the notice. */
+export const viGap = (name: string, subject = `"${name}"`, advice = ''): Gap =>
+  refusedGap('program', `vi ${name}`, `${subject} is not simulated${advice}`)
 
 const undoDepthMax = 200
 /** Counts and repeats can't make the text grow beyond this many characters. */

@@ -1,7 +1,9 @@
 // `bc` as a calculator: arithmetic, comparisons, variables and `a(x)`.
+
 import { type Task, wait } from '../../../../../sim/task'
 import { micros } from '../../../../../sim/time'
-import { type OptionRules, parseOptions } from '../../../options'
+import { recordError, refusedGap } from '../../../../../std/gap'
+import { type OptionRules, parseOptions, reportGap } from '../../../options'
 import type { Process } from '../../../process'
 import { LineReader, openInput } from '../inputs'
 import {
@@ -39,8 +41,13 @@ export function* bc(process: Process): Task<number> {
       if (line === undefined) break
       const [feature] = unsimulated.exec(line) ?? []
       if (feature) {
-        yield* process.reportError(
-          `Kubarium simulates only arithmetic and variables, not '${feature}'`,
+        yield* reportGap(
+          process,
+          refusedGap(
+            'operand',
+            feature,
+            `Kubarium simulates only arithmetic and variables, not '${feature}'`,
+          ),
         )
         return 1
       }
@@ -55,7 +62,7 @@ export function* bc(process: Process): Task<number> {
         }
       } catch (error) {
         if (!(error instanceof BcError)) throw error
-        yield* process.errors.write(`${error.message}\n`)
+        yield* process.errors.write(`${recordError(process.computer, error)}\n`)
         if (process.style === 'busybox') return 1
       }
     }

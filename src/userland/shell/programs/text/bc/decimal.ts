@@ -1,3 +1,5 @@
+import { ProgramError, refusedGap } from '../../../../../std/gap'
+
 // bc's numbers, with POSIX's rules for the scale of a result.
 
 /** The number `digits / 10 ** scale`. */
@@ -6,12 +8,15 @@ export interface Decimal {
   readonly scale: number
 }
 
-export class BcError extends Error {}
+export class BcError extends ProgramError {}
 
 const digitsMax = 20_000
 
 function checkLength(length: number): void {
-  if (length > digitsMax) throw new BcError(`Kubarium's bc is limited to ${digitsMax} digits`)
+  if (length > digitsMax)
+    throw new BcError(
+      refusedGap('operand', 'bc digits', `Kubarium's bc is limited to ${digitsMax} digits`),
+    )
 }
 
 export function parseDecimal(text: string): Decimal {
@@ -75,7 +80,8 @@ const truncate = (value: Decimal, scale: number): Decimal =>
 /** Euler's series, for arguments from -1 to 1. Example Jobs compute pi as `4*a(1)`. */
 export function arctangent(x: Decimal, scale: number): Decimal {
   const [p, q] = [x.digits, 10n ** BigInt(x.scale)]
-  if (p * p > q * q) throw new BcError('Kubarium simulates a(x) only from -1 to 1')
+  if (p * p > q * q)
+    throw new BcError(refusedGap('operand', 'a(x)', 'Kubarium simulates a(x) only from -1 to 1'))
   checkLength(scale * Math.max(1, x.scale))
   const workingScale = scale + 10
   const norm = p * p + q * q

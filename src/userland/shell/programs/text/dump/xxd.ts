@@ -11,6 +11,7 @@ import { dumpRows, visibleByte } from './dump'
 
 const rules = {
   short: 'bupric:g:l:n:s:o:',
+  operandsMax: 2,
   usage: '[-pri] [-g N] [-c N] [-l LEN] [-s OFS] [-o OFS] [FILE]',
 }
 

@@ -1,4 +1,5 @@
 // JSON values as jq represents, orders and prints them. Upstream, this is the `jv` type.
+import { type Gap, ProgramError } from '../../../../../std/gap'
 import { formatNumber } from '../format'
 
 /**
@@ -9,14 +10,16 @@ export type JsonObject = ReadonlyMap<string, Json>
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject
 
 /** A runtime error in a jq filter. `try` catches it and passes `value` to the handler. */
-export class JqError extends Error {
+export class JqError extends ProgramError {
   readonly value: Json
 
-  constructor(value: Json) {
-    super(typeof value === 'string' ? value : 'not a string')
+  constructor(value: Json, gap?: Gap) {
+    super(gap ?? (typeof value === 'string' ? value : 'not a string'))
     this.value = value
   }
 }
+
+export const jqRefusal = (gap: Gap): JqError => new JqError(gap.notice, gap)
 
 export function isArray(value: Json): value is readonly Json[] {
   return Array.isArray(value)

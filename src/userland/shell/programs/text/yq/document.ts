@@ -1,4 +1,5 @@
 // Converts YAML to jq's values, and prints results with the comments and styles of their source.
+
 import {
   Document,
   isAlias,
@@ -15,9 +16,10 @@ import {
   YAMLMap,
   YAMLSeq,
 } from 'yaml'
+import { refusedGap } from '../../../../../std/gap'
 import { groupBy } from '../../../../../std/group-by'
 import { parseYamlDocuments } from '../../../../../std/yaml-text'
-import { isArray, isObject, JqError, type Json, type JsonObject } from '../jq/json'
+import { isArray, isObject, JqError, type Json, type JsonObject, jqRefusal } from '../jq/json'
 import { originOf } from '../jq/origins'
 
 /** This schema leaves every scalar a string, so that `0644` and `1.10` keep their spelling. */
@@ -73,8 +75,7 @@ export class YqDocument {
     else if (isMap(node))
       value = new Map(node.items.map((pair) => [String(pair.key), this.#read(pair.value)]))
     else value = node.type === 'PLAIN' && !node.tag ? resolvePlain(String(node)) : String(node)
-    if (isObject(value) && value.has('<<'))
-      throw new JqError("Kubarium doesn't simulate merge keys (<<)")
+    if (isObject(value) && value.has('<<')) throw jqRefusal(refusedGap('field', 'merge keys (<<)'))
     this.#values.set(node, value)
     if (!this.#nodes.has(value)) this.#nodes.set(value, node)
     return value

@@ -40,7 +40,7 @@ def yq_pick($keys): . as $all | $keys | map(select(in($all)) | {key: ., value: $
   | if $all | type == "array" then map(.value) else from_entries end;
 def yq_omit($keys): del(.[$keys[]]);
 def yq_sub($pattern; $new): if $new | contains("$")
-  then error("Kubarium doesn't simulate groups in sub's replacement") else gsub($pattern; $new) end;
+  then error({yq_gap: "groups in sub's replacement"}) else gsub($pattern; $new) end;
 def yq_upcase: ascii_upcase;
 def yq_downcase: ascii_downcase;
 def yq_to_number: tonumber;

@@ -1,5 +1,6 @@
 // Parses a yq expression into jq's syntax tree. The tokens are nearly jq's, but the grammar isn't.
-import { JqError, type Json } from '../jq/json'
+import { refusedGap } from '../../../../../std/gap'
+import { JqError, type Json, jqRefusal } from '../jq/json'
 import { JqLexer, type Token } from '../jq/lexer'
 import { identity, type Node, type Operator } from '../jq/syntax'
 import { definitions, jqFunctions } from './functions'
@@ -92,8 +93,12 @@ class Parser {
 
   #fail({ is, text, line, column }: Token = this.#current): never {
     if (is === 'end') throw new JqError('bad expression, please check expression syntax')
-    throw new JqError(
-      `${line}:${column + 1}: "${text}" is invalid here, or Kubarium doesn't simulate it`,
+    throw jqRefusal(
+      refusedGap(
+        'operand',
+        text,
+        `${line}:${column + 1}: "${text}" is invalid here, or Kubarium doesn't simulate it`,
+      ),
     )
   }
 

@@ -1,7 +1,9 @@
 // Mike Farah's `yq` v4, on jq's interpreter.
+
 import type { Task } from '../../../../../sim/task'
 import { type Bytes, bytesOf, toByteArray } from '../../../../../std/bytes'
 import { decodeText } from '../../../../../std/decode-text'
+import { recordError, refusedGap } from '../../../../../std/gap'
 import { type Errno, errorText } from '../../../../files/errno'
 import type { Options } from '../../../getopt'
 import { type OptionRules, parseOptions } from '../../../options'
@@ -9,7 +11,7 @@ import type { Process, Program } from '../../../process'
 import { readAll } from '../../../streams'
 import { openQuietly } from '../inputs'
 import { JqInterpreter } from '../jq/interpreter'
-import { formatJson, isTrue, JqError, type Json } from '../jq/json'
+import { formatJson, isObject, isTrue, JqError, type Json, jqRefusal } from '../jq/json'
 import { JqCompileError } from '../jq/syntax'
 import { type MemoryTracker, withMemoryTracker } from '../memory'
 import { keyboardOf } from '../terminal-streams'
@@ -55,7 +57,11 @@ export const yq: Program = withMemoryTracker(function* (process, memory) {
     return 0
   } catch (error) {
     if (!(error instanceof JqError || error instanceof JqCompileError)) throw error
-    yield* process.errors.write(bytesOf(`Error: ${error.message}\n`))
+    // A function of `functions.jq` refuses with the error `{yq_gap: NAME}`.
+    const name = error instanceof JqError && isObject(error.value) && error.value.get('yq_gap')
+    const known = error instanceof JqError ? error : error.message
+    const text = recordError(process.computer, name ? refusedGap('operand', `${name}`) : known)
+    yield* process.errors.write(bytesOf(`Error: ${text}\n`))
     return 1
   }
 })
@@ -91,7 +97,13 @@ function* evaluate(process: Process, options: Options, memory: MemoryTracker): T
 function parseOperands({ files }: Process, options: Options): { source: string; names: string[] } {
   const names = [...options.operands]
   if (/^(ea|eval-all)$/.test(names[0] ?? ''))
-    throw new JqError(`Kubarium doesn't simulate eval-all. To merge files, use '. * load("FILE")'`)
+    throw jqRefusal(
+      refusedGap(
+        'program',
+        'yq eval-all',
+        `Kubarium doesn't simulate eval-all. To merge files, use '. * load("FILE")'`,
+      ),
+    )
   if (/^(e|eval)$/.test(names[0] ?? '')) names.shift()
   const first = files.stat(names[0] ?? '')
   const isFile = names[0] === '-' || (first.ok && first.value.type !== 'folder')
@@ -116,7 +128,13 @@ function printerOf(options: Options, fileName: string, isIdentity: boolean): Pri
   const isJson = (format = 'auto') => {
     if (/^(a|auto)$/.test(format)) return undefined
     if (/^(y|ya?ml|j|json)$/.test(format)) return format.startsWith('j')
-    throw new JqError(`Kubarium simulates only the formats yaml and json, not '${format}'`)
+    throw jqRefusal(
+      refusedGap(
+        'option',
+        format,
+        `Kubarium simulates only the formats yaml and json, not '${format}'`,
+      ),
+    )
   }
   const readsJson = isJson(options.value('p')) ?? fileName.endsWith('.json')
   const writesJson =
@@ -146,10 +164,11 @@ function* readDocuments(process: Process, name: string): Task<YqDocument[]> {
 }
 
 function decodeDocuments(bytes: Bytes, name: string): YqDocument[] {
-  const decoded =
-    bytes.length > fileBytesMax
-      ? { reason: `Kubarium reads at most ${fileBytesMax >> 20} MiB` }
-      : decodeText(toByteArray(bytes))
+  if (bytes.length > fileBytesMax) {
+    const notice = `bad file '${name}': Kubarium reads at most ${fileBytesMax >> 20} MiB`
+    throw jqRefusal(refusedGap('operand', name, notice))
+  }
+  const decoded = decodeText(toByteArray(bytes))
   if ('reason' in decoded) throw new JqError(`bad file '${name}': ${decoded.reason}`)
   return parseDocuments(decoded.text.replaceAll('\r\n', '\n'), name)
 }
