@@ -2,7 +2,7 @@ import type { Assignment, Command, Redirection } from 'unbash'
 import type { Task } from '../../../sim/task'
 import { expandAlias, expandLiteralAlias } from './alias'
 import { assign } from './assign'
-import { builtinNamed, isSpecialBuiltin } from './builtins'
+import { builtinNamed, isSpecialBuiltin, reportBuiltinOptions } from './builtins'
 import { Applet } from './builtins/applet'
 import { CommandFailure, FunctionReturn, ShellError, ShellExit } from './control'
 import { fork } from './fork'
@@ -170,14 +170,24 @@ export function* runWords(
   if (shellFunction) return yield* callFunction(shell, shellFunction, words)
   const builtin = builtinNamed(shell, name)
   if (!builtin) return yield* runProgram(shell, words, options)
+  const writable = declared.filter(({ name }) => !shell.variables.find(name)?.isReadOnly)
   let code: number
   try {
-    code = yield* builtin(shell, new Applet(shell, words))
+    const applet = new Applet(shell, words)
+    if (words[1]?.startsWith('-')) yield* reportBuiltinOptions(shell, applet)
+    code = yield* builtin(shell, applet)
   } catch (thrown) {
     if (!(thrown instanceof CommandFailure)) throw thrown
     return thrown.code
   }
-  for (const assignment of declared) yield* assign(shell, assignment)
+  for (const assignment of declared) {
+    // `readonly x=(1 2)` protects the array only after the assignment.
+    const variable = shell.variables.getOrCreate(assignment.name)
+    const { isReadOnly } = variable
+    if (writable.includes(assignment)) variable.isReadOnly = false
+    yield* assign(shell, assignment)
+    variable.isReadOnly = isReadOnly
+  }
   return code
 }
 

@@ -66,10 +66,11 @@ export function* expandPattern(shell: Shell, word: Word): Task<string> {
  */
 export function* expandHereText(shell: Shell, text: string): Task<string> {
   if (!/[$`\\]/.test(text)) return text
-  const [statement] = parse(`x <<E_O_T\n${text}\nE_O_T\n`).commands
+  const [statement] = parse(`x <<\x01\n${text}\n\x01\n`).commands
   const command = statement?.command
   const [redirect] = command?.type === 'Command' ? command.redirects : []
-  if (redirect?.type !== 'HereDoc' || !redirect.body.parts) return text.replace(/\\([$`\\])/g, '$1')
+  if (redirect?.type !== 'HereDoc' || !redirect.body.parts)
+    return text.replace(/\\(?:\n|([$`\\]))/g, '$1')
   return (yield* expandParts(shell, redirect.body.parts)).replace(/\n$/, '')
 }
 
@@ -125,7 +126,8 @@ function* expandPart(
       else fields.addLiteral(part.text)
       return
     case 'SingleQuoted':
-      fields.addQuoted(part.value)
+      // In `"${x:-'a'}"`, single quotes are ordinary characters.
+      fields.addQuoted(context.isQuoted && context.isSplit ? part.text : part.value)
       return
     case 'AnsiCQuoted':
       fields.addQuoted(shell.dialect === 'dash' ? `$${part.text.slice(2, -1)}` : ansiCText(part))
@@ -142,9 +144,11 @@ function* expandPart(
     case 'CommandExpansion':
       fields.addValue(yield* substituteCommand(shell, part), context.isQuoted)
       return
-    case 'ArithmeticExpansion':
-      fields.addValue(String(yield* shell.calculate(part.text.slice(3, -2))), context.isQuoted)
+    case 'ArithmeticExpansion': {
+      const text = part.text[1] === '[' ? part.text.slice(2, -1) : part.text.slice(3, -2)
+      fields.addValue(String(yield* shell.calculate(text)), context.isQuoted)
       return
+    }
     case 'ProcessSubstitution':
       fields.addQuoted(openProcessSubstitution(shell, part))
       return

@@ -46,7 +46,9 @@ it("continues the quotes of a command's earlier lines", () => {
 })
 
 it('refuses a modifier, and a line that would grow too long', () => {
-  expect(expandAfter('rm a', '!!:p')).toEqual({ error: '!!:p: ":p" is not simulated' })
+  expect(expandAfter('rm a', '!!:p')).toEqual({
+    error: expect.objectContaining({ notice: '!!:p: ":p" is not simulated' }),
+  })
   expect(expandAfter('a'.repeat(600_000), '!! !!')).toEqual({ error: '!!: line too long' })
 })
 

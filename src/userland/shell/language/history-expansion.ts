@@ -1,3 +1,5 @@
+import { type Gap, refusedGap } from '../../../std/gap'
+
 // Bash's history expansion, for `!!` and `!$` anywhere and for `!12`, `!-2` and `!name` at the start
 // of a command. Any other `!` stays text, as in the password `secret!123`.
 
@@ -25,7 +27,7 @@ export function expandHistory(
   line: string,
   findEvent: FindEvent,
   earlierLines = '',
-): string | { readonly error: string } {
+): string | { readonly error: string | Gap } {
   const mayBeHereDocument = /(?<!<)<<(?!<)/.test(earlierLines)
   if (!line.includes('!') || mayBeHereDocument) return line
   let expanded = ''
@@ -37,7 +39,14 @@ export function expandHistory(
     expanded += designator === '!$' ? (command.match(wordPattern)?.at(-1) ?? '') : command
     end = index + designator.length
     const [suffix] = (designator === '!$' ? /^:\S*/ : /^[:^$*%-]\S*/).exec(line.slice(end)) ?? []
-    if (suffix) return { error: `${designator}${suffix}: "${suffix}" is not simulated` }
+    if (suffix)
+      return {
+        error: refusedGap(
+          'operand',
+          suffix,
+          `${designator}${suffix}: "${suffix}" is not simulated`,
+        ),
+      }
     if (expanded.length > expandedLengthMax) return { error: `${designator}: line too long` }
   }
   return expanded + line.slice(end)

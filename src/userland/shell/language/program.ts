@@ -1,4 +1,5 @@
 import { type Task, wait } from '../../../sim/task'
+import { recordError, refusedGap } from '../../../std/gap'
 import { programIn } from '../../files/node'
 import { findExecutable, findInstalled } from '../execute'
 import type { Program, Style } from '../process'
@@ -63,13 +64,17 @@ export function resolveExternal(
       return { program, args: [shell.name, script, ...words.slice(1)], style }
     }
     const isUnsimulated = content?.ok && programIn(content.value) !== undefined
-    const why = isUnsimulated ? "Kubarium doesn't simulate this program" : found.why
-    return new ShellError(`${name}: ${why}`, 126)
+    const why = isUnsimulated
+      ? refusedGap('program', name, "Kubarium doesn't simulate this program")
+      : found.why
+    return new ShellError(`${name}: ${recordError(shell.process.computer, why)}`, 126)
   }
   if (found.why === 'Is a directory') return shell.newError('isFolder', name, 126)
   if (found.code === 126) return new ShellError(`${name}: ${found.why}`, 126)
   if (found.badScript && shell.dialect === 'bash')
     return new ShellError(`${found.badScript.path}: cannot execute: required file not found`, 127)
+  if (shell.dialect === 'bash' && /^(bind|caller|compgen|compopt|enable|fc|suspend)$/.test(name))
+    return new ShellError(shell.process.computer.recordGap(refusedGap('program', name)), 127)
   const advice = shell.process.computer.adviceForMissing?.(name)
   if (advice !== undefined) return new ShellError(advice, 127)
   return shell.newError(name.includes('/') ? 'noSuchProgram' : 'notFound', name, 127)

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { TestComputer } from '../../../testing/fixtures/computer'
+import { withoutUnknownNotices } from '../../../testing/fixtures/real-programs'
 import { newDirectory, newProgram } from '../../files/node'
 import { FileTree } from '../../files/tree'
 import { root } from '../../files/user'
@@ -77,7 +78,11 @@ interface RunResult {
 function formatResult({ stdout, stderr, code }: RunResult): string {
   const markLines = (text: string, mark: string) =>
     text.replace(/[^\n]+$/, '$&¬\n').replace(/^(?=.)/gm, mark)
-  return markLines(stdout, '') + markLines(stderr, '! ') + (code ? `[${code}]\n` : '')
+  return (
+    markLines(stdout, '') +
+    markLines(withoutUnknownNotices(stderr), '! ') +
+    (code ? `[${code}]\n` : '')
+  )
 }
 
 const testComputer = computerOf()

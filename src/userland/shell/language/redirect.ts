@@ -52,11 +52,13 @@ function* apply(
       const where = `here-document at line ${shell.line} delimited by end-of-file`
       yield* shell.reportError(`warning: ${where} ${expectation}`)
     }
-    const isPlain = delimiter?.quoted || !body.parts
     const isIndented = redirect.operator === '<<-'
-    let text = isIndented ? body.text.replace(/^\t+/gm, '') : body.text
-    if (!isPlain) {
-      text = isIndented ? yield* shell.expandHereText(text) : yield* shell.expandParts(body.parts)
+    // A continued line keeps its tabs, because it is joined first.
+    const indents = delimiter?.quoted ? /^\t+()/gm : /^\t+|(\\\n\t*|\\.)/gm
+    let text = isIndented ? body.text.replace(indents, '$1') : body.text
+    if (!delimiter?.quoted) {
+      const parts = isIndented ? undefined : body.parts
+      text = parts ? yield* shell.expandParts(parts) : yield* shell.expandHereText(text)
     }
     descriptors.set(descriptorNumber(shell, redirect, 0), textStream(bytesOf(text)))
     return undefined

@@ -1,6 +1,7 @@
 import type { Statement } from 'unbash'
 import type { Task } from '../../../sim/task'
 import { type Bytes, textOf } from '../../../std/bytes'
+import { recordError } from '../../../std/gap'
 import { jobLine } from './builtins/jobs'
 import { Interrupted, ShellError } from './control'
 import { handleThrown, reportSyntaxError } from './errors'
@@ -91,7 +92,7 @@ function* expandLine(shell: Shell, line: string, earlierLines: string): Task<str
   if (!shell.options.has('histexpand') || !shell.options.has('history')) return line
   const expanded = expandHistory(line, (event) => findEvent(shell.history, event), earlierLines)
   if (typeof expanded !== 'string') {
-    yield* shell.reportError(expanded.error)
+    yield* shell.reportError(recordError(shell.process.computer, expanded.error))
     return undefined
   }
   if (expanded !== line) yield* shell.printError(expanded)

@@ -208,7 +208,7 @@ export class Shell implements ArithmeticScope {
 
   getValue(name: string, key: string | undefined): string | undefined {
     const special = specialParameter(this, name)
-    if (special !== undefined) return special
+    if (special !== undefined && (key ?? '0') === '0') return special
     if (key === undefined) return this.variables.text(name)
     const specialElements = specialArray(this, name)
     if (specialElements) return specialElements[Number(key)]

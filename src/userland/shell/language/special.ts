@@ -1,4 +1,5 @@
 import { seconds } from '../../../sim/time'
+import { ignoredGap } from '../../../std/gap'
 import type { Shell } from './shell'
 
 /**
@@ -25,6 +26,12 @@ const specialParameters: { readonly [name: string]: Read } = {
   '-': flags,
 }
 
+const commandVariableGap = ignoredGap(
+  'field',
+  '$BASH_COMMAND',
+  "Kubarium doesn't simulate $BASH_COMMAND, so it is empty",
+)
+
 /** Variables whose values the shell computes, unless a variable of the same name has been set. */
 const dynamicVariables: { readonly [name: string]: Read } = {
   LINENO: (shell) => String(shell.line),
@@ -34,6 +41,10 @@ const dynamicVariables: { readonly [name: string]: Read } = {
   BASHPID: bashOnly((shell) => String(shell.process.pid)),
   EPOCHSECONDS: bashOnly((shell) => String(Math.floor(shell.process.computer.now() / seconds(1)))),
   FUNCNAME: bashOnly((shell) => shell.callers[0]),
+  BASH_SOURCE: bashOnly((shell) => specialArray(shell, 'BASH_SOURCE')?.[0]),
+  BASH_VERSINFO: bashOnly(() => '5'),
+  OSTYPE: bashOnly(() => 'linux-gnu'),
+  BASH_COMMAND: bashOnly(({ process }) => process.computer.recordGap(commandVariableGap) && ''),
   BASH_SUBSHELL: bashOnly((shell) => (shell.isSubshell ? '1' : '0')),
 }
 
@@ -42,14 +53,16 @@ function bashOnly(read: Read): Read {
 }
 
 /**
- * Returns an array that bash maintains itself: PIPESTATUS or FUNCNAME. Undefined for any other
- * name.
+ * Returns an array that bash maintains itself, such as PIPESTATUS. Undefined for any other name.
  */
 export function specialArray(shell: Shell, name: string): readonly string[] | undefined {
   if (shell.dialect !== 'bash') return undefined
   if (name === 'PIPESTATUS') return shell.pipeStatus
   if (name === 'FUNCNAME') return shell.callers
-  return undefined
+  if (name === 'BASH_VERSINFO') return ['5', '2', '15', '1', 'release']
+  if (name !== 'BASH_SOURCE') return undefined
+  const script = shell.mode === 'file' ? [shell.name] : []
+  return shell.source.path === undefined ? script : [shell.source.path, ...script]
 }
 
 /** The long names of shell options, by option letter. */

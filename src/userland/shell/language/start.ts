@@ -1,6 +1,7 @@
 import type { Task } from '../../../sim/task'
 import { losslessTextOf } from '../../../std/bytes'
 import { defaultPath } from '../execute'
+import { reportUnsimulated } from '../options'
 import type { Process } from '../process'
 import { reportShellOptions, setOptions } from './builtins/options'
 import { Stream } from './descriptors'
@@ -12,11 +13,17 @@ import { Shell } from './shell'
 import { Source } from './source'
 import { registerInteractive } from './typing/interactive'
 
+const bashVersion = '5.2.15(1)-release'
+
 /**
  * The `main` of a shell: parses its command line, then runs `-c` text, a script file or standard
  * input.
  */
 export function* runShell(process: Process, dialect: Dialect): Task<number> {
+  if (dialect === 'bash' && process.args[1] === '--version') {
+    yield* process.print(`GNU bash, version ${bashVersion} (x86_64-pc-linux-gnu)\n`)
+    return 0
+  }
   const shell = newShell(process, dialect)
   const invocation = parseArguments(shell, process.args.slice(1))
   if (typeof invocation === 'string') {
@@ -26,6 +33,12 @@ export function* runShell(process: Process, dialect: Dialect): Task<number> {
     return 2
   }
   yield* reportShellOptions(shell, process)
+  yield* reportUnsimulated(process, invocation.ignored)
+  // The functions that `export -f` has put into the environment.
+  for (const [key, value] of dialect === 'bash' ? process.variables : []) {
+    const [, name] = /^BASH_FUNC_([\w:.-]+)%%$/.exec(key) ?? []
+    if (name && value.startsWith('() ')) yield* runSource(shell, new Source(name + value))
+  }
   shell.traps.catchInterruptAsInit()
   const [first, ...rest] = invocation.operands
   if (shell.options.has('-c')) {
@@ -147,7 +160,7 @@ function newShell(process: Process, dialect: Dialect): Shell {
   if (dialect === 'bash') {
     const level = String(Number(variables.text('SHLVL') ?? 0) + 1)
     Object.assign(variables.getOrCreate('SHLVL'), { value: level, isExported: true })
-    variables.getOrCreate('BASH_VERSION').value = '5.2.15(1)-release'
+    variables.getOrCreate('BASH_VERSION').value = bashVersion
     variables.getOrCreate('UID').value = String(files.user.uid)
     variables.getOrCreate('EUID').value = String(files.user.uid)
   }
@@ -157,6 +170,8 @@ function newShell(process: Process, dialect: Dialect): Shell {
 interface Invocation {
   readonly operands: readonly string[]
   readonly isLogin: boolean
+  /** Bash's long options that have no effect. */
+  readonly ignored: readonly string[]
 }
 
 /**
@@ -165,12 +180,14 @@ interface Invocation {
  */
 function parseArguments(shell: Shell, words: readonly string[]): Invocation | string {
   const rest = [...words]
+  const ignored: string[] = []
   let isLogin = shell.name.startsWith('-')
   while (/^[-+]./.test(rest[0] ?? '')) {
     const word = rest.shift() as string
     if (word === '--') break
     if (word.startsWith('--') && shell.dialect === 'bash') {
       if (word === '--login') isLogin = true
+      else if (!/^--(no(rc|profile|editing))$/.test(word)) ignored.push(word)
       if (word === '--rcfile' || word === '--init-file') rest.shift()
       continue
     }
@@ -186,7 +203,7 @@ function parseArguments(shell: Shell, words: readonly string[]): Invocation | st
       return shell.dialect === 'bash' ? `${unknown}: invalid option` : unknown
     }
   }
-  return { operands: rest, isLogin }
+  return { operands: rest, isLogin, ignored }
 }
 
 /** Runs the startup files that exist, such as `/etc/profile` or `~/.bashrc`. */

@@ -1,6 +1,8 @@
 // The control flow builtins: `break`, `continue`, `exit`, `return`, `eval`, `shift` and `source`.
+
 import { wait } from '../../../../sim/task'
 import { losslessTextOf } from '../../../../std/bytes'
+import { guessedGap } from '../../../../std/gap'
 import { absolute } from '../../../files/walk'
 import { readAll } from '../../streams'
 import { FunctionReturn, LoopControl, ShellError, ShellExit } from '../control'
@@ -99,7 +101,8 @@ function* source(...[shell, process]: Parameters<Builtin>) {
   if (!content.ok) {
     const { fallback } = shell.process.computer
     if (content.error === 'ENOENT' && fallback?.noteMissingFile(absolute(shell.files.cwd, found))) {
-      yield* shell.printError(`kubarium: guessing that this image has ${path}. Skipping it.\n`)
+      const gap = guessedGap('program', path, `guessing that this image has ${path}. Skipping it.`)
+      yield* shell.printError(`kubarium: ${process.computer.recordGap(gap)}\n`)
       return 0
     }
     if (dialect === 'bash') {

@@ -1,9 +1,12 @@
+import type { Task } from '../../../../sim/task'
 import { losslessTextOf } from '../../../../std/bytes'
+import { reportUnsimulated } from '../../options'
 import { dashEcho, echo } from '../../programs/shell/echo'
 import { printfAs } from '../../programs/shell/printf'
 import { testAs } from '../../programs/shell/test'
 import type { Shell } from '../shell'
-import { type Builtin, failWith } from './builtin'
+import type { Applet } from './applet'
+import { type Builtin, failWith, parseBuiltinFlags } from './builtin'
 import { directoryBuiltins } from './directories'
 import { flow } from './flow'
 import { getopts } from './getopts'
@@ -92,6 +95,35 @@ export function builtinNamed(shell: Shell, name: string): Builtin | undefined {
     (shell.dialect !== 'bash' && bashOnly.has(name)) ||
     (shell.dialect === 'dash' && missingInDash.has(name))
   return isUnavailable ? undefined : builtins[name]
+}
+
+/** The option letters that these builtins of bash read, or whose effect already holds. */
+const simulatedLetters = new Map(
+  Object.entries({
+    declare: 'aAfFgilprux',
+    typeset: 'aAfFgilprux',
+    local: 'aAilrux',
+    export: 'fnp',
+    readonly: 'aAp',
+    unset: 'fv',
+    cd: 'LP',
+    hash: 'r',
+    type: 'pPt',
+    jobs: 'lp',
+    wait: 'fn',
+  }),
+)
+
+/** Prints the notice for the options that a builtin accepts without reading them. */
+export function* reportBuiltinOptions(shell: Shell, process: Applet): Task<void> {
+  const [name = '', ...words] = process.args
+  const simulated = simulatedLetters.get(name)
+  if (!simulated || shell.dialect !== 'bash') return
+  const ignored = [...parseBuiltinFlags(words).letters].filter((one) => !simulated.includes(one))
+  yield* reportUnsimulated(
+    process,
+    ignored.map((letter) => `-${letter}`),
+  )
 }
 
 export const builtinNames = (shell: Shell): readonly string[] =>

@@ -1,14 +1,14 @@
 // The `set` and `shopt` builtins.
 import { optionNames } from '../../../../api/machinery/not-simulated'
 import type { Task } from '../../../../sim/task'
-import { reportUnsimulated } from '../../options'
+import { reportGap, reportUnsimulated, unknownGap } from '../../options'
 import type { Process } from '../../process'
 import { ShellError } from '../control'
 import { quoteForShell } from '../quoting'
 import type { Shell } from '../shell'
 import { optionLetters } from '../special'
 import type { Applet } from './applet'
-import type { Builtin } from './builtin'
+import { type Builtin, parseBuiltinFlags } from './builtin'
 
 /** The option names that `set -o` lists, in each shell's order. */
 const names = {
@@ -76,10 +76,12 @@ function* list(shell: Shell, process: Applet, asCommands: boolean): Task<number>
 }
 
 const shellOptions = [
+  'checkwinsize',
   'dotglob',
   'expand_aliases',
   'extglob',
   'globstar',
+  'histappend',
   'inherit_errexit',
   'lastpipe',
   'nocaseglob',
@@ -125,20 +127,20 @@ export const options: { readonly [name: string]: Builtin } = {
   },
 
   *shopt(shell, process) {
-    const [first = '', ...others] = process.args.slice(1)
-    const isSetting = first === '-s' || first === '-u'
-    const requested = isSetting || first === '-q' ? others : process.args.slice(1)
+    const { letters, operands: requested } = parseBuiltinFlags(process.args.slice(1))
+    const known = letters.has('o') ? names.bash.split(' ') : shellOptions
     const before = new Set(shell.options)
     let code = 0
-    for (const name of requested.length > 0 ? requested : shellOptions) {
-      if (!shellOptions.includes(name)) {
+    for (const name of requested.length > 0 ? requested : known) {
+      if (!known.includes(name)) {
         yield* shell.reportError(`${name}: invalid shell option name`, 'shopt')
+        yield* reportGap(process, unknownGap('option', name))
         code = 1
-      } else if (first === '-s') shell.options.add(name)
-      else if (first === '-u') shell.options.delete(name)
+      } else if (letters.has('s')) shell.options.add(name)
+      else if (letters.has('u')) shell.options.delete(name)
       else {
         const isOn = shell.options.has(name)
-        if (first !== '-q') yield* process.print(`${name.padEnd(15)}\t${isOn ? 'on' : 'off'}\n`)
+        if (!letters.has('q')) yield* process.print(`${name.padEnd(15)}\t${isOn ? 'on' : 'off'}\n`)
         if (!isOn && requested.length > 0) code = 1
       }
     }

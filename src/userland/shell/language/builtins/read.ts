@@ -1,7 +1,9 @@
 // The `read` and `mapfile` builtins.
+
 import { type Future, firstOf, type Task } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { type Bytes, bytesOf, losslessTextOf } from '../../../../std/bytes'
+import { reportUnsimulated } from '../../options'
 import type { SharedInput } from '../descriptors'
 import type { Shell } from '../shell'
 import type { Applet } from './applet'
@@ -35,7 +37,7 @@ interface Options {
   readonly invalidOption: string | undefined
 }
 
-function optionsOf(shell: Shell, words: readonly string[]): Options {
+function optionsOf(words: readonly string[], letters: string, flags: string): Options {
   const values = new Map<string, string>()
   const rest = [...words]
   while (/^-./.test(rest[0] ?? '')) {
@@ -43,9 +45,8 @@ function optionsOf(shell: Shell, words: readonly string[]): Options {
     if (word === '--') break
     for (let index = 1; index < word.length; index++) {
       const letter = word[index] as string
-      if (!supportedOptions[shell.dialect].includes(letter))
-        return { values, names: rest, invalidOption: letter }
-      const isFlag = 'rse'.includes(letter)
+      if (!letters.includes(letter)) return { values, names: rest, invalidOption: letter }
+      const isFlag = flags.includes(letter)
       values.set(letter, isFlag ? '' : word.slice(index + 1) || (rest.shift() ?? ''))
       if (!isFlag) break
     }
@@ -53,9 +54,16 @@ function optionsOf(shell: Shell, words: readonly string[]): Options {
   return { values, names: rest, invalidOption: undefined }
 }
 
+const delimiterOf = (values: Options['values']): Bytes =>
+  bytesOf(values.get('d') ?? '\n').slice(0, 1) || '\0'
+
 export const read: { readonly [name: string]: Builtin } = {
   *read(shell, process) {
-    const { values, names, invalidOption } = optionsOf(shell, process.args.slice(1))
+    const { values, names, invalidOption } = optionsOf(
+      process.args.slice(1),
+      supportedOptions[shell.dialect],
+      'rse',
+    )
     if (invalidOption !== undefined) {
       const code = yield* failWith(shell, process, ['badOption', `-${invalidOption}`, 2])
       if (shell.dialect === 'bash') yield* shell.printError(usage)
@@ -81,7 +89,7 @@ export const read: { readonly [name: string]: Builtin } = {
     const count = values.get('n') ?? values.get('N')
     const line = yield* readLine(shell, input, {
       isRaw: values.has('r'),
-      delimiter: values.has('d') ? bytesOf(values.get('d') as string).slice(0, 1) || '\0' : '\n',
+      delimiter: delimiterOf(values),
       count: count === undefined ? Number.POSITIVE_INFINITY : Number(count),
       timeout: timeout === undefined ? undefined : process.computer.sleep(seconds(Number(timeout))),
     })
@@ -91,26 +99,25 @@ export const read: { readonly [name: string]: Builtin } = {
   },
 
   *mapfile(shell, process) {
-    const words = process.args.slice(1)
-    const strips = words.includes('-t')
-    const name = words.findLast((word) => !word.startsWith('-')) ?? 'MAPFILE'
-    const input = shell.descriptors.get(0)?.input
+    const { values, names, invalidOption } = optionsOf(process.args.slice(1), 'tdnsuOCc', 't')
+    if (invalidOption) return yield* failWith(shell, process, ['badOption', `-${invalidOption}`, 2])
+    yield* reportUnsimulated(
+      process,
+      [...'OCc'].flatMap((letter) => (values.has(letter) ? `-${letter}` : [])),
+    )
+    const delimiter = delimiterOf(values)
+    const end = values.has('t') || delimiter === '\0' ? '' : delimiter
+    const input = shell.descriptors.get(Number(values.get('u') ?? 0))?.input
+    const countMax = Number(values.get('n')) || Number.POSITIVE_INFINITY
     const elements = new Map<string, string>()
-    const options: ReadLineOptions = {
-      isRaw: true,
-      delimiter: '\n',
-      count: Number.POSITIVE_INFINITY,
-    }
-    while (input) {
+    const options: ReadLineOptions = { isRaw: true, delimiter, count: Number.POSITIVE_INFINITY }
+    for (let index = -Number(values.get('s') ?? 0); input && index < countMax; index++) {
       const { text, isComplete } = yield* readLine(shell, input, options)
       if (!isComplete && text === '') break
-      elements.set(
-        String(elements.size),
-        stripEscapeMarks(text) + (strips || !isComplete ? '' : '\n'),
-      )
+      if (index >= 0) elements.set(String(index), stripEscapeMarks(text) + (isComplete ? end : ''))
       if (!isComplete) break
     }
-    shell.variables.getOrCreate(name).value = elements
+    shell.variables.getOrCreate(names[0] ?? 'MAPFILE').value = elements
     return 0
   },
 }

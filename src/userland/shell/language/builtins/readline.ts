@@ -1,4 +1,7 @@
 // The builtins of bash's line editing: completion and history.
+
+import { refusedGap } from '../../../../std/gap'
+import { reportGap } from '../../options'
 import { emptyHistory } from '../history'
 import { quoteForShell } from '../quoting'
 import { type Builtin, failWith } from './builtin'
@@ -52,7 +55,10 @@ export const history: Builtin = function* (shell, process) {
     return 0
   }
   if (word?.startsWith('-')) {
-    yield* shell.reportError(`${word} is not simulated: use "history [N]" or -c`, 'history')
+    yield* reportGap(
+      process,
+      refusedGap('option', word, `${word} is not simulated: use "history [N]" or -c`),
+    )
     return 2
   }
   if (word !== undefined && !/^\d+$/.test(word))

@@ -1,3 +1,4 @@
+import { reportUnsimulated } from '../../options'
 import { type Signal, signalNamed, signalNumbers } from '../../signals'
 import { quoteForShell } from '../quoting'
 import type { Shell } from '../shell'
@@ -38,6 +39,8 @@ export const trap: { readonly [name: string]: Builtin } = {
     let code = 0
     for (const word of conditions) {
       const name = conditionNamed(shell, word)
+      if (!isReset && (name === 'DEBUG' || name === 'RETURN'))
+        yield* reportUnsimulated(process, [name], 'trap')
       if (name) shell.traps.set(name, isReset ? undefined : first)
       else {
         if (shell.dialect === 'dash') yield* shell.printError(`trap: ${word}: bad trap\n`)

@@ -39,9 +39,14 @@ function attributeBuiltin(attribute: 'isExported' | 'isReadOnly', letter: string
       return 0
     }
     let code = 0
-    for (const word of letters.has('f') ? [] : operands) {
+    for (const word of operands) {
       const { name, value, isAdded: isAppend } = parseAssignment(word)
-      if (!nameOnly.test(name)) code = yield* reportInvalidName(shell, process, word)
+      if (letters.has('f')) {
+        const text = shell.functions.get(word)?.text
+        if (text === undefined || attribute !== 'isExported') continue
+        const exported = { value: `() ${text}`, isExported: !letters.has('n') }
+        Object.assign(shell.variables.getOrCreate(`BASH_FUNC_${word}%%`), exported)
+      } else if (!nameOnly.test(name)) code = yield* reportInvalidName(shell, process, word)
       else {
         if (value !== undefined) shell.assign(name, undefined, value, isAppend)
         shell.variables.getOrCreate(name)[attribute] = !letters.has('n')

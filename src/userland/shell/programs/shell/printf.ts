@@ -1,5 +1,7 @@
 import type { Task } from '../../../../sim/task'
 import { type Bytes, bytesOf } from '../../../../std/bytes'
+import { refusedGap } from '../../../../std/gap'
+import { reportGap } from '../../options'
 import type { Process } from '../../process'
 import { interpretEscapes } from './escapes'
 import { formatConversion, type NumberStyle, parseNumberArgument } from './format'
@@ -26,7 +28,7 @@ const usage = {
   gnu: "missing operand\nTry 'printf --help' for more information.",
 }
 
-const directive = /%(?:%|([-+ 0#]*)(\*|\d+)?(?:\.(\*|\d*))?([hlLjzt]*)([\s\S]?))|\\[\s\S]|[^%\\]+/g
+const directive = /%(?:%|([-+ 0#']*)(\*|\d+)?(?:\.(\*|\d*))?([hlLjzt]*)([\s\S]?))|\\[\s\S]|[^%\\]+/g
 
 /** Formats the arguments of `printf`. The format is reused until all arguments are consumed. */
 export function* printfAs(
@@ -56,7 +58,9 @@ export function* printfAs(
       const isInvalid = !'diouxXeEfFgGaAcsbq'.includes(letter) || letter === ''
       if (isInvalid || (letter === 'q' && style !== 'bash' && style !== 'gnu')) {
         const rest = format.slice(format.indexOf(piece.text))
-        yield* process.reportError(invalidFormatMessage(style === 'ash' ? rest : piece.text, style))
+        const isTime = letter === '(' && style === 'bash'
+        const message = invalidFormatMessage(style === 'ash' ? rest : piece.text, style)
+        yield* reportGap(process, isTime ? refusedGap('operand', '%(…)T') : message)
         return { bytes, code: style === 'dash' ? 2 : 1 }
       }
       if (letter === 'b') {

@@ -1,8 +1,14 @@
 import { runShell } from '../../language/start'
 import type { Program } from '../../process'
 
-/** `/bin/sh`: dash if the binary is marked as GNU, as on Debian, and otherwise busybox's ash. */
-export const sh: Program = (process) => runShell(process, process.style === 'gnu' ? 'dash' : 'ash')
+/**
+ * `/bin/sh`: dash if the binary is marked as GNU, as on Debian, and otherwise busybox's ash. An image
+ * of an unknown distribution gets ash, which accepts more.
+ */
+export const sh: Program = (process) => {
+  const isDash = process.style === 'gnu' && process.computer.fallback?.isShellKnown !== false
+  return runShell(process, isDash ? 'dash' : 'ash')
+}
 
 export const bash: Program = (process) => runShell(process, 'bash')
 
