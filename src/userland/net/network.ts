@@ -11,6 +11,8 @@ import type { RequestChain } from './request-chain'
 
 export type { HopSink }
 
+export const defaultTlsVersions: readonly string[] = ['TLSv1.2', 'TLSv1.3']
+
 export interface HttpRequest {
   readonly method: string
   /** The request's path, including the query string. */
@@ -30,6 +32,11 @@ export interface HttpRequest {
    * anything, because a real client would end the handshake. Undefined accepts any certificate.
    */
   readonly acceptsServer?: ((certificate: Certificate) => boolean) | undefined
+  /**
+   * Negotiates the TLS version, and returns whether the client has one of the server's, such as
+   * `TLSv1.3`. Undefined for a client that has `defaultTlsVersions`.
+   */
+  readonly negotiateTls?: ((versions: readonly string[]) => boolean) | undefined
   /**
    * Records the hops of a traced request. A proxy passes it on to the request that it forwards.
    * Without the field, the sender's `Network` uses that of the request that is being served. An
@@ -206,7 +213,7 @@ export const relayedTrace = ({ trace }: HttpRequest): HopSink | undefined =>
 /** The parts of a request that its bytes don't hold: the TLS handshake and the trace. */
 export type RequestSideband = Pick<
   HttpRequest,
-  'tls' | 'clientCertificate' | 'acceptsServer' | 'trace'
+  'tls' | 'clientCertificate' | 'acceptsServer' | 'negotiateTls' | 'trace'
 >
 export type ResponseSideband = Pick<HttpResponse, 'certificate' | 'tlsAlert'>
 

@@ -174,9 +174,9 @@ class Tunnel {
       connection: 'close',
       ...(request.body ? { 'content-length': String(request.body.length) } : {}),
     }
-    const { tls, clientCertificate, acceptsServer } = request
+    const { tls, clientCertificate, acceptsServer, negotiateTls } = request
     const trace = relayedTrace(request)
-    const sideband: RequestSideband = { tls, clientCertificate, acceptsServer, trace }
+    const sideband: RequestSideband = { tls, clientCertificate, acceptsServer, negotiateTls, trace }
     this.#connection.send({ type: 'dial', channel, port: port.remote, sideband })
     this.#connection.send({
       type: 'bytes',

@@ -37,6 +37,20 @@ describe('nginx', () => {
     ])
   })
 
+  it.each([
+    ['TLSv1.3', '--tlsv1.2', 0, 'using TLSv1.3'],
+    ['TLSv1.3', '--tls-max 1.2', 35, 'tlsv1 alert protocol version'],
+    ['TLSv1.2', '--tlsv1.3', 35, 'tlsv1 alert protocol version'],
+    ['TLSv1.2', '--tlsv1.2', 0, 'using TLSv1.2'],
+    ['TLSv1.2', '--tls-max 1.1', 35, 'no protocols available'],
+  ])('with ssl_protocols %s, curl %s exits with %i', (protocols, flags, code, text) => {
+    const server = `server { listen 443 ssl; ssl_certificate /etc/passwd; ssl_protocols ${protocols}; }`
+    const c = computerOf('1.27', site(server))
+    c.boot()
+    const result = c.run(['curl', '-kv', ...flags.split(' '), 'https://localhost'])
+    expect(result).toMatchObject({ code, stderr: expect.stringContaining(text) })
+  })
+
   it('serves static files, and writes the access and error logs', () => {
     const c = computerOf('1.27')
     const nginx = c.boot()

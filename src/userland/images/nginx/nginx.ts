@@ -7,7 +7,7 @@ import { textOf } from '../../../std/bytes'
 import { errorNumber, errorText } from '../../files/errno'
 import type { UserFiles } from '../../files/file-system'
 import { writeAccess } from '../../files/user'
-import type { HttpRequest } from '../../net/network'
+import { defaultTlsVersions, type HttpRequest } from '../../net/network'
 import { reportUnsimulated } from '../../shell/options'
 import type { Process, Program } from '../../shell/process'
 import { serverCertificate } from '../servers/certificate'
@@ -395,6 +395,13 @@ function respond(
   from: string,
 ) {
   const incoming = { request, from, port }
+  // The version is negotiated before the server's name is known.
+  const setting =
+    request.tls !== undefined &&
+    new Exchange(worker, site, defaultServer(site, port), incoming).setting('ssl_protocols')
+  const negotiate =
+    request.negotiateTls ?? ((own) => defaultTlsVersions.some((one) => own.includes(one)))
+  if (setting && !negotiate(setting)) return { status: 400, body: '', tlsAlert: 'protocol version' }
   let exchange: Exchange
   let response: PendingResponse
   try {

@@ -9,8 +9,8 @@ export const nginxSupport: OptionSupport = {
     charset daemon default_type deny error_page events fastcgi_pass http if index keepalive listen
     location log_format map port_in_redirect proxy_connect_timeout proxy_http_version
     proxy_intercept_errors proxy_pass proxy_read_timeout proxy_set_header resolver resolver_timeout
-    return rewrite root server server_name server_tokens set ssl_certificate stub_status try_files
-    upstream user zone`,
+    return rewrite root server server_name server_tokens set ssl_certificate ssl_protocols stub_status
+    try_files upstream user zone`,
   redundant: `client_body_buffer_size client_body_temp_path error_log=/dev/stderr error_log=stderr
     error_log=/var/log/nginx/error.log fastcgi_temp_path gzip=off keepalive_requests=1000
     keepalive_timeout map_hash_bucket_size multi_accept pid proxy_buffer_size proxy_buffering

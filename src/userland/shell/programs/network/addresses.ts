@@ -10,6 +10,7 @@ import type { UserFiles } from '../../../files/file-system'
 import type { NetworkError } from '../../../net/network'
 import type { ParsedUrl } from '../../../net/url'
 import type { Process } from '../../process'
+import { reportNoInternet } from './download'
 
 const defaultTimeout = seconds(30)
 const dnsPort = 53
@@ -41,12 +42,15 @@ interface AddressResult {
  * of that family count.
  */
 export function* findAddress(
-  { computer, files }: Process,
-  name: string,
+  process: Process,
+  target: ParsedUrl | string,
   timeout: Micros = defaultTimeout,
   family?: Family,
 ): Task<AddressResult> {
+  const { computer, files } = process
+  const name = typeof target === 'string' ? target : target.host
   const found = yield* wait(computer.network.resolve(name, timeout))
+  yield* reportNoInternet(process, target, found)
   const hasFamily = (address: string) => family === undefined || familyOf(address) === family
   const address = found.ok ? found.value.find(hasFamily) : undefined
   if (address !== undefined) return { address, reason: '' }
@@ -65,7 +69,7 @@ export function* findAddress(
 }
 
 /** Resolves a host name to its first address. Undefined if resolution fails, for any reason. */
-export function* resolveAddress(process: Process, name: string, timeout?: Micros) {
+export function* resolveAddress(process: Process, name: ParsedUrl | string, timeout?: Micros) {
   const { address } = yield* findAddress(process, name, timeout)
   return address
 }
@@ -104,6 +108,8 @@ export function* queryNameServer(
   if (!outcome.ok) return outcome.fault
   const [response] = decodeMessages(outcome.value) ?? []
   if (!response) return 'timeout'
+  if (response.code === 'NXDOMAIN' && response.type === 'A')
+    yield* reportNoInternet(process, message.name.replace(/\.$/, ''), { ok: false, fault: 'name' })
   if (isTcp || query.ignoresTruncation || !hasBit(response, 'tc')) {
     return { ...response, size: outcome.value.length, wasRetried: false }
   }

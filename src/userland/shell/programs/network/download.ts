@@ -1,10 +1,12 @@
 // Decides which requests of curl, wget and kubectl are downloads from the real network.
+
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
+import { guessedGap, ignoredGap, refusedGap } from '../../../../std/gap'
 import type { DownloadError } from '../../../net/download'
-import type { HttpRequest, HttpResponse } from '../../../net/network'
+import type { HttpRequest, HttpResponse, NetworkResult } from '../../../net/network'
 import { standInAddress } from '../../../net/stand-in-sites'
-import { hostHeader, type ParsedUrl } from '../../../net/url'
+import { hostHeader, type ParsedUrl, parseUrl } from '../../../net/url'
 import { reportUnsimulated } from '../../options'
 import type { Process } from '../../process'
 
@@ -33,6 +35,44 @@ export function isPublicUrl({ scheme, host, port }: ParsedUrl): boolean {
   return scheme === 'https' || (port === 80 && commonDomains.test(domain))
 }
 
+/** The names that RFC 2606 reserves, which the real internet doesn't resolve either. */
+const reservedNames = /\.(example|test|invalid|example\.(com|net|org))$/
+
+const urlText = (url: ParsedUrl): string => `${url.scheme}://${hostHeader(url)}${url.path}`
+
+/**
+ * Reports the gap if a name server doesn't know a name that the real internet may have. A URL on the
+ * user's own computer is left to `tryDownload`.
+ */
+export function* reportNoInternet(
+  process: Process,
+  target: ParsedUrl | string,
+  found: NetworkResult<unknown>,
+): Task<void> {
+  const isUrl = typeof target !== 'string'
+  const url = isUrl ? target : parseUrl(target)
+  if (found.ok || found.fault !== 'name' || (isUrl && process.computer.download)) return
+  if (!url || !isPublicUrl(url) || reservedNames.test(url.host)) return
+  const gap = refusedGap(
+    'download',
+    isUrl ? urlText(url) : target,
+    `Kubarium doesn't simulate the internet, so ${url.host} is unknown here.`,
+  )
+  yield* process.errors.write(`kubarium: ${process.computer.recordGap(gap)}\n`)
+}
+
+/** Records that a response from `address` was made up, if it is that of the placeholder sites. */
+export function recordPlaceholderSite(
+  { computer }: Process,
+  url: ParsedUrl,
+  address: string,
+): void {
+  if (address !== standInAddress) return
+  computer.recordGap(
+    guessedGap('download', urlText(url), `Kubarium served a placeholder for ${url.host}.`),
+  )
+}
+
 /**
  * Downloads a URL through the host. Undefined if the request belongs on the simulated network: the
  * computer is not the user's own, the lab publishes the name, or it exists nowhere.
@@ -49,8 +89,12 @@ export function* tryDownload(
   if (address !== undefined && address !== standInAddress) return undefined
   const hasCredentials = url.user !== undefined || 'authorization' in headers || 'cookie' in headers
   if (hasCredentials || (method !== 'GET' && method !== 'HEAD')) {
-    const message = 'Kubarium sends only GET requests to the internet, without credentials.'
-    return { reason: 'denied', message }
+    const gap = refusedGap(
+      'download',
+      urlText(url),
+      'Kubarium sends only GET requests to the internet, without credentials.',
+    )
+    return { reason: 'denied', message: computer.recordGap(gap) }
   }
   const dropped = Object.entries(headers).flatMap(([name, value]) => {
     const isDefault =
@@ -59,7 +103,8 @@ export function* tryDownload(
   })
   if (dropped.length > 0) {
     const names = dropped.join(', ')
-    yield* process.errors.write(`kubarium: Headers aren't sent to the internet: ${names}.\n`)
+    const gap = ignoredGap('option', names, `Headers aren't sent to the internet: ${names}.`)
+    yield* process.errors.write(`kubarium: ${computer.recordGap(gap)}\n`)
   }
   const result = yield* wait(computer.download(`https://${hostHeader(url)}${url.path}`, pid))
   if (!('reason' in result) || result.reason === 'timeout') {

@@ -4,7 +4,7 @@ import type { Task } from '../../../../sim/task'
 import { formatIpv6, parseIpv6 } from '../../../../std/ipv6'
 import { defaultDevice, type Network } from '../../../net/network'
 import { hardwareOf as hardwareFacts } from '../../hardware'
-import { reportUnsimulated } from '../../options'
+import { reportGap, reportIgnoredOperands, reportUnsimulated, unknownGap } from '../../options'
 import type { Process } from '../../process'
 
 /**
@@ -65,16 +65,57 @@ function* printIpv6Routes(process: Process, to?: string): Task<void> {
   if (address6 === undefined) return
   const { gateway, net } = subnetOf6(address6)
   const end = 'metric 256 pref medium'
-  yield* process.print(
-    to
-      ? `${to} from :: via ${gateway} dev ${device} src ${address6} metric 1024 pref medium\n`
-      : `${net}/64 dev ${device} proto kernel ${end}\nfe80::/64 dev ${device} proto kernel ${end}\ndefault via ${gateway} dev ${device} metric 1024 pref medium\n`,
+  if (to)
+    return yield* process.print(
+      `${to} from :: via ${gateway} dev ${device} src ${address6} metric 1024 pref medium\n`,
+    )
+  yield* printRoutes(
+    process,
+    `${net}/64 dev ${device} proto kernel ${end}\nfe80::/64 dev ${device} proto kernel ${end}\ndefault via ${gateway} dev ${device} metric 1024 pref medium\n`,
   )
+}
+
+/** Parses the words after the object in `ip OBJECT [show] [dev NAME] [scope SCOPE] …`. */
+function parseSelector(words: readonly string[]) {
+  const others = words.filter(
+    (word, i) => word !== 'up' && (i > 0 || !/^(s|sh|sho|show|l|ls|lst|list)$/.test(word)),
+  )
+  const take = (key: string) =>
+    others.includes(key) ? others.splice(others.indexOf(key), 2)[1] : undefined
+  return { dev: take('dev'), scope: take('scope'), others }
+}
+
+/** The devices that a real node may have, and the keywords of selectors that aren't simulated. */
+const unsimulatedNames =
+  /^(cni|flannel|docker|veth|cali|tunl|vxlan|cilium|br-|(to|label|type|master|primary|dynamic|permanent)$)/
+
+function* reportUnknownDevice(process: Process, name: string): Task<number> {
+  if (unsimulatedNames.test(name)) yield* reportGap(process, unknownGap('operand', name))
+  else if (process.style === 'gnu')
+    yield* process.errors.write(`Device "${name}" does not exist.\n`)
+  else yield* process.reportError(`can't find device '${name}'`)
+  return 1
+}
+
+/** Prints the lines of a routing table that the command line selects by destination and device. */
+export function* printRoutes(process: Process, table: string): Task<number> {
+  const { dev, scope, others } = parseSelector(
+    process.args.filter((arg) => arg[0] !== '-').slice(2),
+  )
+  const to = /^(default$|[\d.]+\/|\w*:)/.test(others[0] ?? '') ? others.shift() : undefined
+  yield* reportIgnoredOperands(process, scope ? ['scope', scope, ...others] : others)
+  const start = to === undefined ? '' : `${to.replace(/^0\.0\.0\.0\/0$/, 'default')} `
+  const lines = (table.match(/.*\n/g) ?? []).filter(
+    (line) => line.startsWith(start) && (!dev || line.includes(` dev ${dev} `)),
+  )
+  // The selected device isn't repeated in the lines.
+  yield* process.print(lines.map((line) => line.replace(` dev ${dev} `, ' ')).join(''))
+  return 0
 }
 
 export function* ip(process: Process): Task<number> {
   const { network } = process.computer
-  const { address, address6, device = defaultDevice } = network
+  const { address, device = defaultDevice } = network
   const { gateway, net, last } = subnetOf(address)
   const args = process.args.slice(1)
   const isBrief = args.some((arg) => /^-br(ief)?$/.test(arg))
@@ -92,50 +133,68 @@ export function* ip(process: Process): Task<number> {
   }
   yield* reportUnsimulated(
     process,
-    args.filter((arg) => /^-(?![46]$|br|c)/.test(arg)),
+    args.filter((arg) => /^-(?![46o]$|oneline|br|c)/.test(arg)),
   )
+  const isAddress = /^a(d(d(r(e(s(s)?)?)?)?)?)?$/.test(object)
+  const isLink = /^l(i(n(k)?)?)?$/.test(object)
+  const selector = parseSelector(isAddress || isLink ? rest : [])
+  const selected = selector.dev ?? selector.others.shift()
+  yield* reportIgnoredOperands(process, selector.others)
+  if (selected !== undefined && selected !== 'lo' && selected !== device)
+    return yield* reportUnknownDevice(process, selected)
+  const isOneLine = args.some((arg) => /^-o(neline)?$/.test(arg))
+  const isMachine = hardwareFacts(process.computer).limits === undefined
+  const label = isMachine ? device : `${device}@if12`
   const state = process.style === 'gnu' ? ' state UNKNOWN group default' : ''
   const up = process.style === 'gnu' ? ' state UP group default' : ''
-  const selected = rest.find((arg) => arg === 'lo' || arg === device)
   const family = args.findLast((arg) => /^-[46]$/.test(arg))
-  const brief6 = address6 ? `${address6}/64 ${linkLocalOf(address)}/64 ` : ''
   const links = [
     {
       name: 'lo',
-      brief: 'lo               UNKNOWN        127.0.0.1/8 ::1/128 \n',
+      brief: 'lo               UNKNOWN        ',
       link: `1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue${state} qlen 1000\n    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00\n`,
       inet: `    inet 127.0.0.1/8 scope host lo\n${lifetimeLine}`,
       inet6: `    inet6 ::1/128 scope host \n${lifetimeLine}`,
     },
     {
       name: device,
-      brief: `${`${device}@if12`.padEnd(16)} UP             ${address}/24 ${brief6}\n`,
-      link: `2: ${device}@if12: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu 1500 qdisc noqueue${up} qlen 1000\n    link/ether ${macAddressOf(address)} brd ff:ff:ff:ff:ff:ff\n`,
+      brief: `${label.padEnd(16)} UP             `,
+      link: `2: ${label}: <BROADCAST,MULTICAST,UP,LOWER_UP${isMachine ? '' : ',M-DOWN'}> mtu 1500 qdisc noqueue${up} qlen 1000\n    link/ether ${macAddressOf(address)} brd ff:ff:ff:ff:ff:ff\n`,
       inet: `    inet ${address}/24 brd ${last} scope global ${device}\n${lifetimeLine}`,
       inet6: formatInet6Lines(network),
     },
   ].filter(({ name }) => selected === undefined || name === selected)
-  if (/^a(d(d(r(e(s(s)?)?)?)?)?)?$/.test(object)) {
-    const entries = links.map(({ brief, link, inet, inet6 }) => {
-      if (isBrief) return brief
-      const addresses = (family === '-6' ? '' : inet) + (family === '-4' ? '' : inet6)
-      return addresses === '' ? '' : link + addresses
+  if (isAddress) {
+    const entries = links.map(({ name, brief, link, inet, inet6 }) => {
+      const all = (family === '-6' ? '' : inet) + (family === '-4' ? '' : inet6)
+      const addresses = (all.match(/.*\n.*\n/g) ?? []).filter((text) =>
+        text.includes(` scope ${selector.scope ?? ''}`),
+      )
+      if (addresses.length === 0) return ''
+      if (isBrief)
+        return `${brief}${addresses.map((text) => `${text.trim().split(' ')[1]} `).join('')}\n`
+      if (!isOneLine) return link + addresses.join('')
+      return addresses.map((text) => `${link[0]}: ${name}${text.replace('\n', '\\')}`).join('')
     })
     yield* process.print(entries.join(''))
-  } else if (/^l(i(n(k)?)?)?$/.test(object)) {
-    yield* process.print(links.map(({ link }) => link).join(''))
+  } else if (isLink) {
+    const entries = links.map(({ brief, link }) => {
+      if (isBrief)
+        return `${brief}${/link\/\S+ (\S+)/.exec(link)?.[1]} ${/<.*>/.exec(link)?.[0]} \n`
+      return isOneLine ? link.replace('\n', '\\') : link
+    })
+    yield* process.print(entries.join(''))
   } else if (/^r(o(u(t(e)?)?)?)?$/.test(object)) {
     const destination = rest[0] === 'get' ? rest[1] : undefined
     if (family === '-6' || destination?.includes(':')) {
       yield* printIpv6Routes(process, destination)
       return 0
     }
-    yield* process.print(
-      destination
-        ? `${destination} via ${gateway} dev ${device}  src ${address} \n`
-        : `default via ${gateway} dev ${device} \n${net}/24 dev ${device} scope link  src ${address} \n`,
-    )
+    const table = `default via ${gateway} dev ${device} \n${net}/24 dev ${device} scope link  src ${address} \n`
+    if (!destination) return yield* printRoutes(process, table)
+    yield* process.print(`${destination} via ${gateway} dev ${device}  src ${address} \n`)
   } else if (/^n(e(i(g(h)?)?)?)?$/.test(object)) {
+    yield* reportIgnoredOperands(process, rest.slice(1))
     yield* process.print(`${gateway} dev ${device} lladdr ${macAddressOf(gateway)} REACHABLE \n`)
   } else {
     yield* process.errors.write(
@@ -143,6 +202,7 @@ export function* ip(process: Process): Task<number> {
         ? 'Usage: ip [ OPTIONS ] OBJECT { COMMAND | help }\n'
         : `Object "${object}" is unknown, try "ip help".\n`,
     )
+    if (object !== '') yield* reportGap(process, unknownGap('program', `ip ${object}`))
     return object === '' ? 255 : 1
   }
   return 0
@@ -158,6 +218,10 @@ export function* ifconfig(process: Process): Task<number> {
     : ''
   const [device, ...settings] = process.args.slice(1).filter((arg) => !arg.startsWith('-'))
   yield* reportUnsimulated(process, settings.slice(0, 1), 'setting')
+  yield* reportUnsimulated(
+    process,
+    process.args.filter((arg) => /^-(?!a$)/.test(arg)),
+  )
   const counters = `          RX packets:98 errors:0 dropped:0 overruns:0 frame:0
           TX packets:71 errors:0 dropped:0 overruns:0 carrier:0
           collisions:0 txqueuelen:1000 
@@ -188,8 +252,10 @@ ${counters}`,
 }
 
 export function* route(process: Process): Task<number> {
-  const [verb = ''] = process.args.filter((arg) => /^(add|del|delete)$/.test(arg))
-  if (verb) yield* reportUnsimulated(process, [`route ${verb}`])
+  yield* reportIgnoredOperands(
+    process,
+    process.args.slice(1).filter((arg) => !/^-[nre4]+$/.test(arg)),
+  )
   const { address, device = defaultDevice } = process.computer.network
   const { gateway, net } = subnetOf(address)
   const row = (to: string, via: string, mask: string, flags: string) =>
@@ -203,6 +269,10 @@ export function* route(process: Process): Task<number> {
 }
 
 export function* arp(process: Process): Task<number> {
+  yield* reportIgnoredOperands(
+    process,
+    process.args.slice(1).filter((arg) => !/^-[an]+$/.test(arg)),
+  )
   const { address, device = defaultDevice } = process.computer.network
   const { gateway } = subnetOf(address)
   yield* process.print(`? (${gateway}) at ${macAddressOf(gateway)} [ether]  on ${device}\n`)

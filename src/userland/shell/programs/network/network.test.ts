@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { Future } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { TestComputer } from '../../../../testing/fixtures/computer'
 import { LocalNetwork } from '../../../../testing/fixtures/local-network'
@@ -65,7 +66,7 @@ describe('curl', () => {
     [
       'curl --foo',
       '',
-      "curl: option --foo: is unknown\ncurl: try 'curl --help' or 'curl --manual' for more information\n",
+      "curl: option --foo: is unknown\ncurl: try 'curl --help' or 'curl --manual' for more information\ncurl: --foo is unknown, or Kubarium doesn't simulate it\n",
       2,
     ],
     [
@@ -213,4 +214,47 @@ describe('connections', () => {
     expect(c.run(['ss', '-tln']).stdout).toMatch(/LISTEN 0 {6}511 {9}0.0.0.0:99/)
     expect(c.run(['ip', 'a']).stdout).toContain('inet 10.0.0.1/24 brd 10.0.0.255 scope global eth0')
   })
+})
+
+describe('ip', () => {
+  it.each([
+    ['ip -4 addr show wlan7', '', 'Device "wlan7" does not exist.\n', 1],
+    ['ip link show dev wlan7', '', 'Device "wlan7" does not exist.\n', 1],
+    ['ip addr show cni0', '', "ip: cni0 is unknown, or Kubarium doesn't simulate it\n", 1],
+    ['ip -4 -br addr show lo', 'lo               UNKNOWN        127.0.0.1/8 \n', '', 0],
+    [
+      'ip -o -4 addr show scope global',
+      '2: eth0    inet 10.0.0.1/24 brd 10.0.0.255 scope global eth0\\       valid_lft forever preferred_lft forever\n',
+      '',
+      0,
+    ],
+    ['ip route show default', 'default via 10.0.0.1 dev eth0 \n', '', 0],
+    [
+      'ip route show default table 7',
+      'default via 10.0.0.1 dev eth0 \n',
+      `ip: Kubarium doesn't simulate "table 7" here, so it has no effect\n`,
+      0,
+    ],
+  ])('%s', (line, ...expected) => {
+    expect(runCommand(line, 'gnu/')).toEqual(expected)
+  })
+})
+
+it.each([
+  ['curl -s https://get.helm.sh/a', 'name', ['refused https://get.helm.sh/a']],
+  ['wget -q http://github.com/', 'name', ['refused http://github.com/']],
+  ['ping -c 1 github.com', 'name', ['refused github.com']],
+  ['curl -s github.com', 'timeout', []],
+  ['curl -s web.shop', 'name', []],
+  ['curl -s shop.example.com', 'name', []],
+] as const)('%s, whose lookup fails with %s, records %j', (line, fault, expected) => {
+  const c = newComputer()
+  const gaps: string[] = []
+  c.computer.network.resolve = () => Future.resolved({ ok: false, fault })
+  c.computer.recordGap = ({ handling, name, notice }) => {
+    gaps.push(`${handling} ${name}`)
+    return notice
+  }
+  c.run(line.split(' '))
+  expect(gaps).toEqual(expected)
 })

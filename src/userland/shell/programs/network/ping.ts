@@ -11,6 +11,7 @@ const rules = {
   usageExitCodes: { gnu: 2 },
   unsimulated: 't I p A a b B d D f h L O r R U v V l M m Q S T F',
   redundant: 'n',
+  operandsMax: 1,
   usage: '[OPTIONS] HOST\n\nSend ICMP ECHO_REQUESTs to HOST',
 }
 

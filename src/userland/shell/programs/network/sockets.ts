@@ -1,12 +1,17 @@
 // `netstat` and iproute2's `ss`. Both list only listening sockets.
+
 import type { Task } from '../../../../sim/task'
+import { ignoredGap } from '../../../../std/gap'
 import type { Socket } from '../../../net/network'
-import { parseOptions } from '../../options'
+import { parseOptions, reportGap } from '../../options'
 import type { Process } from '../../process'
 import { route } from './links'
 
-const listeningOnlyNotice =
-  "Kubarium doesn't simulate established connections in this list; -l shows listening sockets"
+const listeningOnlyGap = ignoredGap(
+  'option',
+  'established connections',
+  "Kubarium doesn't simulate established connections in this list; -l shows listening sockets",
+)
 
 function programOf({ computer }: Process, { pid, daemon }: Socket): string {
   if (daemon !== undefined) return daemon
@@ -32,13 +37,14 @@ export function* netstat(process: Process): Task<number> {
     },
     unsimulated: 'w x e s i c g o M F C N',
     redundant: 'n W',
+    operandsMax: 0,
     usage: '[-ral] [-tuwx] [-enWp]\n\nDisplay networking information',
   })
   if (typeof options === 'number') return options
   if (options.has('r')) return yield* route(process)
   const showsAll = options.has('a')
   const isListeningOnly = options.has('l') && !showsAll
-  if (!isListeningOnly) yield* process.reportError(listeningOnlyNotice)
+  if (!isListeningOnly) yield* reportGap(process, listeningOnlyGap)
   const withPrograms = options.has('p')
   const state = isListeningOnly
     ? 'only servers'
@@ -75,10 +81,11 @@ export function* ss(process: Process): Task<number> {
     },
     unsimulated: 'h V r m o e s d w x 6 i z',
     redundant: 'n 4',
+    operandsMax: 0,
     usage: '[ OPTIONS ] [ FILTER ]',
   })
   if (typeof options === 'number') return options
-  if (!options.has('l')) yield* process.reportError(listeningOnlyNotice)
+  if (!options.has('l')) yield* reportGap(process, listeningOnlyGap)
   const [tcp, udp] = [options.has('t'), options.has('u')]
   const rows = options.has('l') || options.has('a') ? selectSockets(process, tcp, udp) : []
   const netidHeader = tcp === udp ? 'Netid ' : ''

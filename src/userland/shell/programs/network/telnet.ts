@@ -14,6 +14,7 @@ const telnetRules = {
   short: '468EKLab:cde:l:n:r',
   unsimulated: '6 E L a b d e l n r',
   redundant: '4 8 K c',
+  operandsMax: 2,
   usage: '[-a] [-l USER] HOST [PORT]',
 }
 

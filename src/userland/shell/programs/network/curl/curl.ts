@@ -7,7 +7,7 @@ import { type Bytes, bytesOf } from '../../../../../std/bytes'
 import { type HttpResponse, headerOf } from '../../../../net/network'
 import { reasonPhrases } from '../../../../net/statuses'
 import { type ParsedUrl, parseUrl, resolveRedirect } from '../../../../net/url'
-import { reportUnsimulated } from '../../../options'
+import { reportGap, reportUnsimulated, unknownGap } from '../../../options'
 import type { Process } from '../../../process'
 import { type Body, readBody } from './body'
 import { emptyMeter, formatProgressMeter } from './meter'
@@ -23,6 +23,8 @@ export function* curl(process: Process): Task<number> {
   const options = parseCurlOptions(process.args.slice(1))
   if (typeof options === 'string') {
     yield* process.errors.write(`curl: ${options}\n${helpHint}`)
+    const [, unknown] = /^option (.+): is unknown$/.exec(options) ?? []
+    if (unknown) yield* reportGap(process, unknownGap('option', unknown))
     return 2
   }
   yield* reportUnsimulated(process, options.unsimulated)

@@ -67,7 +67,6 @@ const longOptions = `anyauth basic ca-native cacert: capath: cert-type: ciphers:
   unix-socket: url: url-query: variable: abstract-unix-socket: no-styled-output no-alpn no-sessionid
   disallow-username-in-url crlfile: pinnedpubkey: curves: tr-encoding xattr remote-time`
 
-/** Whether each of curl's long options takes a value, by option name. */
 /**
  * The options that have no notice. Most redundant ones choose between ways to send the same request,
  * or concern proxies, which don't exist here.
@@ -77,12 +76,13 @@ export const curlSupport: OptionSupport = {
     fail-early fail-with-body get globoff head header help include insecure ipv4 ipv6 key location
     max-redirs max-time no-progress-meter oauth2-bearer output output-dir range referer remote-name
     remote-name-all request resolve retry retry-all-errors retry-connrefused retry-delay show-error
-    silent upload-file url user user-agent verbose version write-out`,
+    silent tls-max tlsv1.2 tlsv1.3 upload-file url user user-agent verbose version write-out`,
   redundant: `basic ca-native disable http1.1 keepalive-time no-alpn no-buffer no-keepalive
     no-sessionid no-styled-output noproxy path-as-is progress-bar proto ssl-no-revoke styled-output
-    tcp-fastopen tcp-nodelay tlsv1 tlsv1.0 tlsv1.1 tlsv1.2 tlsv1.3`,
+    tcp-fastopen tcp-nodelay tlsv1 tlsv1.0 tlsv1.1`,
 }
 
+/** Whether each of curl's long options takes a value, by option name. */
 const takesValue = new Map<string, boolean>()
 for (const name of [...Object.values(shortOptions), ...longOptions.trim().split(/\s+/)]) {
   takesValue.set(name.replace(':', ''), name.endsWith(':'))

@@ -1,8 +1,8 @@
-// curl's TLS options: `--cacert`, `--insecure`, `--cert` and `--key`.
+// curl's TLS options: `--cacert`, `--insecure`, `--cert`, `--key` and the versions.
 import type { Certificate } from '../../../../../api/pki/certificate'
 import { loadCertificates, loadKeyPair } from '../../../../../api/pki/files'
 import { lazyReader } from '../../../../files/lazy-file'
-import type { HttpRequest } from '../../../../net/network'
+import { defaultTlsVersions, type HttpRequest } from '../../../../net/network'
 import type { Process } from '../../../process'
 import { verifyServerCertificate } from '../trust'
 import type { CurlOptions } from './options'
@@ -10,6 +10,8 @@ import type { CurlOptions } from './options'
 export interface TlsConfig {
   /** Undefined without `--cert`. */
   readonly clientCertificate: Certificate | undefined
+  /** The versions that remain possible, oldest first. The server's handshake narrows them. */
+  versions: readonly string[]
   /** Returns OpenSSL's error message, or undefined if the server's certificate is valid. */
   verify(certificate: Certificate | undefined): string | undefined
 }
@@ -20,6 +22,16 @@ export function loadTlsConfig(
   options: CurlOptions,
   host: string,
 ): TlsConfig | { readonly code: number; readonly text: string } {
+  const min = options.has('tlsv1.3') ? 'TLSv1.3' : 'TLSv1.2'
+  const max = `TLSv${options.value('tls-max') ?? 'default'}`
+  const versions = defaultTlsVersions.filter((version) => version >= min && version <= max)
+  if (versions.length === 0) {
+    const text =
+      options.has('tlsv1.2') || options.has('tlsv1.3')
+        ? 'CURL_SSLVERSION_MAX incompatible with CURL_SSLVERSION'
+        : 'TLS connect error: error:0A0000BF:SSL routines::no protocols available'
+    return { code: 35, text }
+  }
   const open = lazyReader(process.files)
   const caFile = options.value('cacert') ?? process.variables.get('CURL_CA_BUNDLE')
   if (caFile && !options.has('insecure') && loadCertificates(open(caFile)).length === 0) {
@@ -28,7 +40,7 @@ export function loadTlsConfig(
   const verify: TlsConfig['verify'] = (certificate) =>
     verifyServerCertificate(process, certificate, host, caFile)?.text
   const certificatePath = options.value('cert')
-  if (certificatePath === undefined) return { clientCertificate: undefined, verify }
+  if (certificatePath === undefined) return { clientCertificate: undefined, verify, versions }
   const certificateFile = open(certificatePath)
   if (loadCertificates(certificateFile).length === 0) {
     const reason =
@@ -40,12 +52,16 @@ export function loadTlsConfig(
   }
   const keyPath = options.value('key') ?? certificatePath
   const pair = loadKeyPair(certificateFile, open(keyPath))
-  if (typeof pair !== 'string') return { clientCertificate: pair.certificate, verify }
+  if (typeof pair !== 'string') return { clientCertificate: pair.certificate, verify, versions }
   return { code: 58, text: `unable to set private key file: '${keyPath}' type PEM` }
 }
 
 /** Adds the client's side of the handshake to a request. */
 export function withTls(request: HttpRequest, tls: TlsConfig, isInsecure: boolean): HttpRequest {
   const acceptsServer = (certificate: Certificate) => isInsecure || !tls.verify(certificate)
-  return { ...request, clientCertificate: tls.clientCertificate, acceptsServer }
+  const negotiateTls = (versions: readonly string[]) => {
+    tls.versions = tls.versions.filter((version) => versions.includes(version))
+    return tls.versions.length > 0
+  }
+  return { ...request, clientCertificate: tls.clientCertificate, acceptsServer, negotiateTls }
 }

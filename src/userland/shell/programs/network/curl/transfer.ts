@@ -12,6 +12,7 @@ import type {
 import { hostHeader, type ParsedUrl } from '../../../../net/url'
 import type { Process } from '../../../process'
 import { familyOf, printHostAdvice } from '../addresses'
+import { recordPlaceholderSite, reportNoInternet } from '../download'
 import { transferFromInternet } from './download'
 import type { CurlOptions } from './options'
 import type { CurlError, Transfer } from './result'
@@ -73,10 +74,14 @@ export function* transfer(
   if (!outcome.ok) return toReceiveError(outcome, elapsed())
   if (request.headers.connection === 'close' || options.has('http1.0')) connection.close()
   const response = outcome.value
+  recordPlaceholderSite(process, to, address)
   if (tls) {
     const error = tls.verify(response.certificate)
     const isTrusted = options.has('insecure') || !error
-    yield* printVerbose(session, formatTlsLog(response, isTrusted, error))
+    yield* printVerbose(
+      session,
+      formatTlsLog(response, { isTrusted, error, version: tls.versions.at(-1) }),
+    )
     if (!response.certificate) {
       const reason =
         alertReasons[response.tlsAlert ?? ''] ?? '0C6:SSL routines::packet length too long'
@@ -103,6 +108,7 @@ function* connect(
     parseTimeout(options.value('max-time')) ?? noLimit,
   )
   const found = yield* wait(network.resolve(host, connectTimeout))
+  if (host === to.host) yield* reportNoInternet(process, to, found)
   const addresses = found.ok ? found.value : []
   const [ipv6, ipv4] = [6, 4].map((family) =>
     addresses.filter((address) => familyOf(address) === family),
@@ -146,6 +152,7 @@ function* printVerbose({ process, options }: CurlSession, text: string): Task<vo
 const alertReasons: { readonly [alert: string]: string } = {
   'certificate required': '45C:SSL routines::tlsv13 alert certificate required',
   'unknown certificate authority': '418:SSL routines::tlsv1 alert unknown ca',
+  'protocol version': '42E:SSL routines::tlsv1 alert protocol version',
   'internal error': '438:SSL routines::tlsv1 alert internal error',
   'expired certificate': '415:SSL routines::ssl/tls alert certificate expired',
 }
@@ -214,10 +221,18 @@ function toReceiveError(
     : { code: 52, text: 'Empty reply from server' }
 }
 
-function formatTlsLog({ certificate }: HttpResponse, isTrusted: boolean, error?: string): string {
+function formatTlsLog(
+  { certificate }: HttpResponse,
+  {
+    isTrusted,
+    error,
+    version,
+  }: { isTrusted: boolean; error: string | undefined; version: string | undefined },
+): string {
   if (!certificate) return ''
+  const cipher = version === 'TLSv1.3' ? 'TLS_AES_256_GCM_SHA384' : 'ECDHE-RSA-AES256-GCM-SHA384'
   return [
-    '* SSL connection using TLSv1.3 / TLS_AES_256_GCM_SHA384 / X25519 / RSASSA-PSS',
+    `* SSL connection using ${version} / ${cipher} / X25519 / RSASSA-PSS`,
     '* ALPN: server accepted h2',
     '* Server certificate:',
     `*  subject: ${formatName(certificate.subject, '; ', '=')}`,

@@ -3,6 +3,7 @@
 import { isKeyBits } from '../../../../../api/pki/primes'
 import { generateKey, type PrivateKey, parsePrivateKey } from '../../../../../api/pki/private-key'
 import type { Task } from '../../../../../sim/task'
+import { refusedGap } from '../../../../../std/gap'
 import { fromPem, pem } from '../../../../../std/pem'
 import { formatModulus } from './text'
 import type { Command, OpensslTool } from './tool'
@@ -16,7 +17,8 @@ export function* newKey(tool: OpensslTool, description: string): Task<PrivateKey
   const size = description.replace(/^rsa:?/i, '') || option?.split(':')[1] || '2048'
   const bits = Number(size)
   if (isKeyBits(bits)) return generateKey((bound) => tool.process.computer.random(bound), bits)
-  yield* tool.fail(`${tool.name}: Kubarium generates only RSA keys of 2048, 3072 or 4096 bits`)
+  const notice = `${tool.name}: Kubarium generates only RSA keys of 2048, 3072 or 4096 bits`
+  yield* tool.fail(refusedGap('operand', `openssl ${tool.name} ${size}`, notice))
   return undefined
 }
 

@@ -35,7 +35,11 @@ it.each([
   ['rand -hex 4', /^[0-9a-f]{8}\n$/, 0],
   ['passwd -apr1 -salt abcdefgh secret', /^\$apr1\$abcdefgh\$h9FWgUz3n9YxylKLlR5SQ\/\n$/, 0],
   ['passwd -1 -salt abcdefgh secret', /^\$1\$abcdefgh\$cHJi5PXp\/ki\/ktXzqlk6I1\n$/, 0],
-  ['foo', /^Invalid command 'foo'; type "help" for a list\.\n$/, 1],
+  [
+    'foo',
+    /^Invalid command 'foo'; type "help" for a list\.\nopenssl: openssl foo is unknown, or/,
+    1,
+  ],
   ['x509 -in none -noout', /^Could not open file or uri for loading certificate from none\n/, 1],
   ['req -new -key k -subj CN=a', /^req: subject name is expected to be in the format/, 1],
 ])('%s', (line, text, code) => {

@@ -1,6 +1,6 @@
 import { type OptionSupport, unsimulatedOptions } from '../../../../../api/machinery/not-simulated'
 import type { Task } from '../../../../../sim/task'
-import { reportUnsimulated } from '../../../options'
+import { reportGap, reportUnsimulated, unknownGap } from '../../../options'
 import type { Process } from '../../../process'
 import { OpensslFlags } from './flags'
 import { genrsa, rsa } from './keys'
@@ -40,6 +40,7 @@ export function* openssl(process: Process): Task<number> {
     return 0
   }
   yield* process.errors.write(`Invalid command '${name}'; type "help" for a list.\n`)
+  yield* reportGap(process, unknownGap('program', `openssl ${name}`))
   return 1
 }
 

@@ -1,5 +1,6 @@
 import type { Task } from '../../../../../sim/task'
 import { type Bytes, textOf } from '../../../../../std/bytes'
+import { type Gap, recordError } from '../../../../../std/gap'
 import { pemBlocks } from '../../../../../std/pem'
 import type { Process } from '../../../process'
 import { readAll, readPath } from '../../../streams'
@@ -28,8 +29,8 @@ export class OpensslTool {
     return isDer ? (pemBlocks(text)[0]?.bytes ?? '') : text
   }
 
-  *fail(text: string): Task<number> {
-    yield* this.process.errors.write(`${text}\n`)
+  *fail(error: string | Gap): Task<number> {
+    yield* this.process.errors.write(`${recordError(this.process.computer, error)}\n`)
     return 1
   }
 

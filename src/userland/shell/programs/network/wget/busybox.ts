@@ -1,4 +1,5 @@
 // Busybox's `wget`.
+
 import type { Task } from '../../../../../sim/task'
 import { type Micros, seconds } from '../../../../../sim/time'
 import { errorText } from '../../../../files/errno'
@@ -8,6 +9,7 @@ import { parseOptions, reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
 import { resolveAddress } from '../addresses'
 import { connectErrorText } from '../connect-errors'
+import { recordPlaceholderSite } from '../download'
 import { verifyServerCertificate } from '../trust'
 import { defaultFileName, sendWgetRequest, statusLine } from './request'
 
@@ -53,7 +55,7 @@ export function* busyboxWget(process: Process): Task<number> {
         return 1
       }
       const startTime = process.computer.now()
-      const address = yield* resolveAddress(process, to.host, timeout)
+      const address = yield* resolveAddress(process, to, timeout)
       if (address === undefined) {
         yield* process.reportError(`bad address '${to.host}${to.port === 80 ? '' : `:${to.port}`}'`)
         return 1
@@ -64,6 +66,7 @@ export function* busyboxWget(process: Process): Task<number> {
         agent: 'Wget',
         timeout: timeLeft,
       })
+      if (typeof response !== 'string') recordPlaceholderSite(process, to, address)
       if (typeof response === 'string') {
         const hasTimedOut = response === 'timeout' && timeoutOption !== undefined
         yield* process.reportError(

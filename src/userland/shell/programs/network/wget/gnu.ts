@@ -18,7 +18,7 @@ import type { Options } from '../../../getopt'
 import { parseOptions } from '../../../options'
 import type { Process } from '../../../process'
 import { findAddress, isAddress, printHostAdvice } from '../addresses'
-import { tryDownload } from '../download'
+import { recordPlaceholderSite, tryDownload } from '../download'
 import { verifyServerCertificate } from '../trust'
 import { buildWgetRequest, defaultFileName, sendWgetRequest, statusLine } from './request'
 
@@ -168,7 +168,7 @@ function* send(
     return 4
   }
   if (download) return download
-  const { address, reason: resolveError } = yield* findAddress(process, to.host, timeout)
+  const { address, reason: resolveError } = yield* findAddress(process, to, timeout)
   const endpoint = isAddress(to.host)
     ? `${to.host}:${to.port}`
     : `${to.host} (${to.host})|${address}|:${to.port}`
@@ -182,6 +182,7 @@ function* send(
   yield* log(`Connecting to ${endpoint}... `)
   const response = yield* sendWgetRequest(process, to, options, settings)
   if (typeof response === 'string') return response
+  recordPlaceholderSite(process, to, address)
   yield* log('connected.\n')
   const certificateError =
     to.scheme === 'https' &&
