@@ -2,7 +2,7 @@ import { type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import { refusedGap } from '../../std/gap'
 import type { HttpResponse, NetworkError } from '../../userland/net/network'
-import { standInAddress } from '../../userland/net/stand-in-sites'
+import { placeholderAddress } from '../../userland/net/placeholder-sites'
 import { hostHeader, type ParsedUrl, parseUrl, resolveRedirect } from '../../userland/net/url'
 import type { Process } from '../../userland/shell/process'
 import { resolveAddress } from '../../userland/shell/programs/network/addresses'
@@ -37,8 +37,8 @@ function* get(process: Process, url: ParsedUrl): Task<HttpResponse | string> {
   const download = yield* tryDownload(process, url, request)
   if (download) return 'reason' in download ? download.message : download
   if (!computer.download && isPublicUrl(url)) {
-    const address = (yield* resolveAddress(process, host)) ?? standInAddress
-    if (address === standInAddress)
+    const address = (yield* resolveAddress(process, host)) ?? placeholderAddress
+    if (address === placeholderAddress)
       return computer.recordGap(refusedGap('download', `${scheme}://${host}${path}`, noInternet))
   }
   const outgoing = scheme === 'https' ? { ...request, tls: host } : request

@@ -20,7 +20,7 @@ import {
   type Network,
   type NetworkError,
 } from '../../userland/net/network'
-import { isStandInCertificate } from '../../userland/net/stand-in-sites'
+import { isPlaceholderCertificate } from '../../userland/net/placeholder-sites'
 import { hostHeader, type ParsedUrl } from '../../userland/net/url'
 import type { LabHost } from '../lab-program/lab-program'
 import { chooseWorker } from '../traffic/any-worker'
@@ -151,7 +151,7 @@ export class WebClient {
   #trusts(host: string, certificate: Certificate): boolean {
     const accepted = this.#accepted.get(host)
     if (accepted) return jsonEqual(identityOf(accepted), identityOf(certificate))
-    return isStandInCertificate(certificate)
+    return isPlaceholderCertificate(certificate)
   }
 
   #build({ url, accept, form }: WebRequest): HttpRequest {

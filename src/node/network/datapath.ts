@@ -12,8 +12,12 @@ import {
   transportOf,
   withTrace,
 } from '../../userland/net/network'
+import {
+  anyPortAddress,
+  placeholderAddress,
+  resolvePlaceholder,
+} from '../../userland/net/placeholder-sites'
 import type { HttpOutcome, PodPort } from '../../userland/net/pod-port'
-import { anyPortAddress, resolveStandIn, standInAddress } from '../../userland/net/stand-in-sites'
 import { Conntrack } from './conntrack'
 import type { DatapathOptions } from './datapath-options'
 import { forwardingFault } from './forwarding'
@@ -38,7 +42,7 @@ import { isLoopbackHost, type RequestTrace } from './request-trace'
 import { serviceHealthResponse } from './service-health'
 import { ServiceNat } from './service-nat'
 import { publicNameServers, siteFileServer, siteNameServer } from './site-dns'
-import { queryFileServer, queryNameServer, queryStandIn } from './site-servers'
+import { queryFileServer, queryNameServer, queryPlaceholder } from './site-servers'
 import type { Target } from './target'
 import { parseUrl, requestFor } from './url'
 
@@ -316,7 +320,7 @@ export class Datapath implements Process, MachineHttp {
       translated: false,
       fromInternet: 'routed',
     }
-    if (ip === standInAddress) return queryStandIn(this.#env, packet)
+    if (ip === placeholderAddress) return queryPlaceholder(this.#env, packet)
     const route = publicAddresses?.routeOf(ip)
     if (route) return this.#send(route.machine, { ...packet, ip: route.inside ?? ip })
     const machineIp = machineIpOf(ip)
@@ -369,7 +373,8 @@ export class Datapath implements Process, MachineHttp {
     if (port === 53 && publicNameServers.has(ip)) {
       return queryNameServer(this.#env, translated, (name) => this.#resolvePublicName(name))
     }
-    if (ip === standInAddress || ip === anyPortAddress) return queryStandIn(this.#env, translated)
+    if (ip === placeholderAddress || ip === anyPortAddress)
+      return queryPlaceholder(this.#env, translated)
     const { fileServer } = this.#options
     if (ip === siteFileServer && fileServer) {
       return queryFileServer(this.#env, translated, fileServer)
@@ -398,7 +403,7 @@ export class Datapath implements Process, MachineHttp {
   }
 
   #resolvePublicName(name: string): string | undefined {
-    return this.#options.publicAddresses?.resolve(name) ?? resolveStandIn(name)
+    return this.#options.publicAddresses?.resolve(name) ?? resolvePlaceholder(name)
   }
 
   /**

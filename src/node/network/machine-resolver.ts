@@ -1,6 +1,6 @@
 import { canonicalAddress, parseAddress } from '../../api/machinery/address-range'
 import type { Random } from '../../sim/random'
-import { resolveStandIn } from '../../userland/net/stand-in-sites'
+import { resolvePlaceholder } from '../../userland/net/placeholder-sites'
 import type { KernelNetwork } from './kernel'
 import { resolveClusterName } from './service-names'
 
@@ -24,6 +24,6 @@ export class MachineResolver {
     const { rules, routes } = this.#kernel
     const addresses = resolveClusterName(rules, host, namespace)
     if (addresses.length > 0) return addresses[random.below(addresses.length)]
-    return routes.nodeIp(host) ?? resolveStandIn(host)
+    return routes.nodeIp(host) ?? resolvePlaceholder(host)
   }
 }

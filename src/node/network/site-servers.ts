@@ -1,11 +1,11 @@
-// The site's name server and file server, and the stand-ins for public sites. They aren't simulated
+// The site's name server and file server, and the placeholders for public sites. They aren't simulated
 // machines, and every machine reaches them.
 import type { ProcessEnv } from '../../sim/process'
 import { Future } from '../../sim/task'
 import { type Micros, micros } from '../../sim/time'
 import { type HttpResponse, type PortService, transportOf } from '../../userland/net/network'
 import { nfsPort } from '../../userland/net/nfs'
-import { anyPortAddress, serveStandIn } from '../../userland/net/stand-in-sites'
+import { anyPortAddress, servePlaceholder } from '../../userland/net/placeholder-sites'
 import type { Packet, Reply } from './packet'
 import { dropPacket, refused } from './replies'
 import { answerSiteDns, type NameLookup } from './site-dns'
@@ -32,7 +32,10 @@ export function queryFileServer(
   return delayedReply(env, accepted, 'nfs.site')
 }
 
-export function queryStandIn(env: ProcessEnv, { ip, port, payload, trace }: Packet): Future<Reply> {
+export function queryPlaceholder(
+  env: ProcessEnv,
+  { ip, port, payload, trace }: Packet,
+): Future<Reply> {
   const { http } = payload
   const acceptsAll = ip === anyPortAddress
   const isOpen = (acceptsAll || port === 80 || port === 443) && transportOf(payload) === 'tcp'
@@ -40,7 +43,7 @@ export function queryStandIn(env: ProcessEnv, { ip, port, payload, trace }: Pack
   if (!isOpen) return Future.resolved(refused)
   return delayedReply(
     env,
-    http ? serveStandIn(acceptsAll ? { ...http, path: '/' } : http) : accepted,
+    http ? servePlaceholder(acceptsAll ? { ...http, path: '/' } : http) : accepted,
     'http.standIn',
   )
 }

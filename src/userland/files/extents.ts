@@ -59,9 +59,9 @@ export function sliceExtents(extents: readonly Extent[], start: number, end: num
 
 /** Overwrites the bytes at a position. A position beyond the end leaves a hole. */
 export function overwrite(extents: readonly Extent[], position: number, extent: Extent): Extent[] {
-  const gap: Extent = { kind: 'hole', length: Math.max(0, position - lengthOf(extents)) }
+  const hole: Extent = { kind: 'hole', length: Math.max(0, position - lengthOf(extents)) }
   const after = sliceExtents(extents, position + extent.length, Number.POSITIVE_INFINITY)
-  return mergeAdjacent([...sliceExtents(extents, 0, position), gap, extent, ...after])
+  return mergeAdjacent([...sliceExtents(extents, 0, position), hole, extent, ...after])
 }
 
 /** Turns the holes from `start` up to `end` into zeros, and extends the file to `end`. */

@@ -167,7 +167,7 @@ it('gives pods and machines a marked stand-in, and never asks the host', async (
     'kubectl run box --image=busybox -- sleep 999; kubectl wait pod/box --for=condition=Ready',
   )
   const inPod = (url: string) => type(`kubectl exec box -- wget -qO- ${url}`)
-  expect(await inPod('http://info.cern.ch')).toContain("Kubarium's stand-in for info.cern.ch")
+  expect(await inPod('http://info.cern.ch')).toContain("Kubarium's placeholder for info.cern.ch")
   expect(await inPod('https://k8s.io/examples/a.yaml')).toContain('404 Not Found')
   expect(await inPod(`${site}/a.yaml`)).toContain('bad address')
   expect(await type('ssh worker-1 curl -sS https://example.com')).toContain('stand-in')

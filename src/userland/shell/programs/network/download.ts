@@ -5,7 +5,7 @@ import { seconds } from '../../../../sim/time'
 import { guessedGap, ignoredGap, refusedGap } from '../../../../std/gap'
 import type { DownloadError } from '../../../net/download'
 import type { HttpRequest, HttpResponse, NetworkResult } from '../../../net/network'
-import { standInAddress } from '../../../net/stand-in-sites'
+import { placeholderAddress } from '../../../net/placeholder-sites'
 import { hostHeader, type ParsedUrl, parseUrl } from '../../../net/url'
 import { reportUnsimulated } from '../../options'
 import type { Process } from '../../process'
@@ -67,7 +67,7 @@ export function recordPlaceholderSite(
   url: ParsedUrl,
   address: string,
 ): void {
-  if (address !== standInAddress) return
+  if (address !== placeholderAddress) return
   computer.recordGap(
     guessedGap('download', urlText(url), `Kubarium served a placeholder for ${url.host}.`),
   )
@@ -86,7 +86,7 @@ export function* tryDownload(
   if (!computer.download || !isPublicUrl(url)) return undefined
   const found = yield* wait(computer.network.resolve(url.host, seconds(30), { isCheck: true }))
   const address = found.ok ? found.value[0] : undefined
-  if (address !== undefined && address !== standInAddress) return undefined
+  if (address !== undefined && address !== placeholderAddress) return undefined
   const hasCredentials = url.user !== undefined || 'authorization' in headers || 'cookie' in headers
   if (hasCredentials || (method !== 'GET' && method !== 'HEAD')) {
     const gap = refusedGap(

@@ -3,7 +3,7 @@ import type { Certificate } from '../../../../api/pki/certificate'
 import { loadCertificates } from '../../../../api/pki/files'
 import { matchesHost, type VerifyOptions, verifyCertificate } from '../../../../api/pki/verify'
 import { lazyReader } from '../../../files/lazy-file'
-import { isStandInCertificate } from '../../../net/stand-in-sites'
+import { isPlaceholderCertificate } from '../../../net/placeholder-sites'
 import type { Process } from '../../process'
 
 /** One of OpenSSL's `X509_V_ERR_…` numbers, with its message. */
@@ -49,7 +49,7 @@ export function verifyServerCertificate(
   if (!certificate) return undefined
   const path = caFile ?? variables.get('SSL_CERT_FILE')
   const roots = path === undefined ? [] : loadCertificates(lazyReader(files)(path))
-  const isPublic = path === undefined && isStandInCertificate(certificate)
+  const isPublic = path === undefined && isPlaceholderCertificate(certificate)
   const error = isPublic
     ? undefined
     : verifyChain(certificate, { roots, now: computer.now(), usage: 'server auth' })
