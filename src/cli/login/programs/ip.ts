@@ -5,6 +5,7 @@ import type { ProcessEnv } from '../../../sim/process'
 import { formatIpv4, parseCidr } from '../../../std/ipv4'
 import { defaultDevice } from '../../../userland/net/network'
 import type { Program } from '../../../userland/shell/process'
+import { printRoutes } from '../../../userland/shell/programs/network/links'
 
 /** The number of addresses in a node's pod CIDR, assuming the default mask size of /24. */
 const nodeCidrSize = 256
@@ -40,17 +41,15 @@ export function ip(env: ProcessEnv, { podRange, gateway, ipv6 }: RouteOptions): 
       yield* process.print(isBrief ? briefText(addresses) : deviceText(addresses))
       return 0
     }
-    if (!routePattern.test(object) || !/^(show|list|get)$/.test(verb)) {
+    if (!routePattern.test(object) || !/^(s|sh|show|ls|list|get)$/.test(verb)) {
       return yield* (programs.ip as Program)(process)
     }
     const { routes } = kernelNetwork(env.host)
     const ownIp = env.self.ip
     if (ipv6 && (process.args.includes('-6') || destination.includes(':'))) {
-      yield* process.print(
-        verb === 'get'
-          ? formatIpv6RouteGet(routes, { ...ipv6, device }, ownIp, destination)
-          : formatIpv6Routes(routes, { ...ipv6, device }, ownIp),
-      )
+      const link = { ...ipv6, device }
+      if (verb !== 'get') return yield* printRoutes(process, formatIpv6Routes(routes, link, ownIp))
+      yield* process.print(formatIpv6RouteGet(routes, link, ownIp, destination))
       return 0
     }
     const localSubnet = `${ownIp.split('.').slice(0, 2).join('.')}.0.0/16`
@@ -78,8 +77,7 @@ export function ip(env: ProcessEnv, { podRange, gateway, ipv6 }: RouteOptions): 
       } else if (machine !== undefined) lines.push(`${range} via ${machine} dev ${device} \n`)
     }
     lines.push(`${localSubnet} dev ${device} proto kernel scope link src ${ownIp} \n`)
-    yield* process.print(lines.join(''))
-    return 0
+    return yield* printRoutes(process, lines.join(''))
   }
 }
 
