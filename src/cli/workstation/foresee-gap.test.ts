@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { specFromFlags } from '../../hosts/server/cluster-flags'
-import { programLoaders } from './foresee-gap'
+import { programModules } from './foresee-gap'
 
 it.each([
   ['helm install a b --post-renderer x', 'refused option --post-renderer'],
@@ -32,7 +32,8 @@ it.each([
   ['minikube stop', 'refused program minikube stop', 'default'],
 ])('foresees for `%s`: %s', async (line, expected, preset = 'minikube') => {
   const [name = '', ...args] = line.split(' ')
-  const gap = (await programLoaders.get(name)?.())?.foreseeGap(args, specFromFlags({ preset }))
+  await programModules.get(name)?.import()
+  const gap = programModules.get(name)?.require().foreseeGap(args, specFromFlags({ preset }))
   const note = gap?.isDisplayOnly ? ', display only' : ''
   expect(gap ? `${gap.handling} ${gap.kind} ${gap.name}${note}` : '').toBe(expected)
 })

@@ -1,5 +1,6 @@
 // Finds the gap that a call would reach on the user's computer, without running it.
 import type { ClusterSpec } from '../../lab/spec/spec'
+import { LazyModule } from '../../sim/lazy-module'
 import type { Gap } from '../../std/gap'
 import type { UserFiles } from '../../userland/files/file-system'
 import { defaultPath } from '../../userland/shell/execute'
@@ -11,15 +12,15 @@ interface ForeseeingProgram {
   foreseeGap(args: readonly string[], spec: ClusterSpec): Gap | undefined
 }
 
-/** Loads a program that refuses or ignores some of its subcommands and flags, by name. */
-export const programLoaders = new Map<string, () => Promise<ForeseeingProgram>>([
-  ['docker', () => import('./docker/docker')],
-  ['git', () => import('./git')],
-  ['helm', () => import('../helm/helm')],
-  ['k', () => import('../kubectl/kubectl')],
-  ['kind', () => import('./kind/kind')],
-  ['kubectl', () => import('../kubectl/kubectl')],
-  ['minikube', () => import('./minikube/minikube')],
+/** The programs that refuse or ignore some of their subcommands and flags, by name. */
+export const programModules = new Map<string, LazyModule<ForeseeingProgram>>([
+  ['docker', new LazyModule(() => import('./docker/docker'))],
+  ['git', new LazyModule(() => import('./git'))],
+  ['helm', new LazyModule(() => import('../helm/helm'))],
+  ['k', new LazyModule(() => import('../kubectl/kubectl'))],
+  ['kind', new LazyModule(() => import('./kind/kind'))],
+  ['kubectl', new LazyModule(() => import('../kubectl/kubectl'))],
+  ['minikube', new LazyModule(() => import('./minikube/minikube'))],
 ])
 
 /** Undefined if the program is installed. */

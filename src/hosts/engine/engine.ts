@@ -158,17 +158,18 @@ export class Engine implements LabChannel {
 
   async #inspectSupport({ kind, calls }: SupportRequest): Promise<Inspection | undefined> {
     await this.#queue.whenWritable
-    const { foreseeMissingProgram, programLoaders } = await import(
+    const { foreseeMissingProgram, programModules } = await import(
       '../../cli/workstation/foresee-gap'
     )
     const { homeDirectory: files, spec } = this.cluster
     if (!files) return undefined
+    await Promise.all(calls.map(([name = '']) => programModules.get(name)?.import()))
     const gaps = calls.map(
-      async ([name = '', ...args]) =>
+      ([name = '', ...args]) =>
         foreseeMissingProgram(files, name) ??
-        (await programLoaders.get(name)?.())?.foreseeGap(args, spec),
+        programModules.get(name)?.require().foreseeGap(args, spec),
     )
-    return { kind, gaps: await Promise.all(gaps) }
+    return { kind, gaps }
   }
 
   async #inspectComponent(request: ComponentRequest): Promise<Inspection | undefined> {
