@@ -3,6 +3,7 @@ import { perl } from '../languages/perl'
 import { apk } from '../packages/apk'
 import { aptGet } from '../packages/apt'
 import { installablePrograms } from '../packages/clients'
+import { accountPrograms } from './add-account'
 import { busyboxProgram } from './applets'
 import type { BaseSystem } from './base'
 
@@ -13,7 +14,7 @@ import type { BaseSystem } from './base'
 export const basePrograms: {
   readonly [system in BaseSystem]: { readonly [name: string]: Program }
 } = {
-  alpine: { apk, busybox: busyboxProgram, ...installablePrograms },
+  alpine: { apk, busybox: busyboxProgram, ...installablePrograms, ...accountPrograms },
   busybox: { busybox: busyboxProgram },
-  debian: { 'apt-get': aptGet, apt: aptGet, perl, ...installablePrograms },
+  debian: { 'apt-get': aptGet, apt: aptGet, perl, ...installablePrograms, ...accountPrograms },
 }
