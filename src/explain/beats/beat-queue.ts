@@ -20,7 +20,7 @@ export const beatsPerActionMax = 15
 /** How many rounds of a rollout or a loop get beats. */
 const roundsMax = 3
 /** Like decisions that are closer together belong to one round. */
-const roundGapMin = millis(500)
+const roundIntervalMin = millis(500)
 /** How long a beat waits for the next write of a burst, and for the other pods to start. */
 export const burstWindow = millis(50)
 const gatherMax = seconds(1)
@@ -111,7 +111,7 @@ export class BeatQueue {
     const isNewRound =
       decision.repeats &&
       subject === firstSubject &&
-      step.time - (rounds.at(-1) ?? 0) >= roundGapMin
+      step.time - (rounds.at(-1) ?? 0) >= roundIntervalMin
     const isAllowed = rounds.length === 0 || (isNewRound && rounds.length < roundsMax)
     if (!isAllowed || action.beatCount >= beatsPerActionMax) return
     action.rounds.set(key, { subject, times: [...rounds, step.time] })

@@ -152,7 +152,7 @@ function rolloutOutcome(group: ActionGroup, rollouts: readonly Change[]): Outcom
     details: [],
     counts: details.some(Boolean) ? details : [`${names} run their latest templates.`],
     tone: 'good',
-    gapRemedy: specs.some(({ strategy }) => strategy?.type === 'Recreate')
+    outageRemedy: specs.some(({ strategy }) => strategy?.type === 'Recreate')
       ? 'The strategy Recreate stops all pods first, unlike RollingUpdate.'
       : all.some(({ kind, desired }) => kind === 'StatefulSet' && desired === 1)
         ? 'A StatefulSet stops a pod before it replaces it.'
@@ -240,7 +240,7 @@ function drainOutcome(group: ActionGroup, diagnosis: Diagnosis, facts: Facts): O
     ...(wasBlocked ? { headline: `${verb}.` } : timed(verb, { from: group.from, to: end, rest })),
     details: [lost, rule],
     tone: 'good',
-    gapRemedy: 'A replica on another node avoids that.',
+    outageRemedy: 'A replica on another node avoids that.',
   }
 }
 

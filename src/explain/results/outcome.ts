@@ -27,7 +27,7 @@ export interface Outcome extends Summary {
   readonly noEffect?: string | undefined
   readonly tone: 'good' | 'plain' | 'warn'
   /** What avoids a time without a ready pod. Undefined if nothing does. */
-  readonly gapRemedy?: string | undefined
+  readonly outageRemedy?: string | undefined
   /** See `ActionReport`. */
   readonly hasRemark?: boolean
   /** True if the headline only names the inputs, so that the lack of an effect needs words. */

@@ -99,7 +99,7 @@ function incidentOutcome(
     ...(isHelped ? timed('Recovered', period, ', with your help') : timed('Healed', period)),
     details: [...leaderTexts(incident, facts), restartText(group)],
     tone: 'good',
-    gapRemedy: group.changesBy('deleted').length === 1 ? 'Another replica avoids that.' : '',
+    outageRemedy: group.changesBy('deleted').length === 1 ? 'Another replica avoids that.' : '',
   }
 }
 

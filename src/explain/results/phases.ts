@@ -13,7 +13,7 @@ import { phaseTones, waitOf } from './waits'
 const spansMax = 1000
 const phasesMax = 200
 /** A phase goes on after a shorter gap, as between a Job's pods. */
-const gapMax = seconds(2)
+const pauseMax = seconds(2)
 
 /** A duration. `rest` is what fills the parts of it in which the diagnosis has no wait. */
 export interface Period {
@@ -41,7 +41,7 @@ export class Phases {
     if (open) all.pop()
     if (open && open.from < time) all.push({ ...open, to: time })
     const last = all.at(-1)
-    const resumes = last?.label === next?.label && time < (last?.to ?? 0) + gapMax
+    const resumes = last?.label === next?.label && time < (last?.to ?? 0) + pauseMax
     if (next) all.push({ ...next, from: resumes ? all.pop()!.from : time })
     if (all.length > phasesMax) all.shift()
   }

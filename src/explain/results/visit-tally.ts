@@ -130,15 +130,15 @@ export class VisitTally {
     return `${which} ${this.#noun}s failed ${isFromStart ? 'during the first' : 'for'} ${durationText(length)}.`
   }
 
-  /** Counts the failed visits, and gives their main cause. `gapRemedy` helps if no pod was ready. */
-  causeText(gapRemedy = ''): string {
+  /** Counts the failed visits, and gives their main cause. `outageRemedy` helps if no pod was ready. */
+  causeText(outageRemedy = ''): string {
     const found = [...this.#countByReason].sort((a, b) => b[1] - a[1]).map(([one]) => reasons[one])
     const [cause, remedy] = found[0] ?? []
     if (!cause) return this.#countText()
     const count = this.#countText(`, ${found.length > 1 ? 'mainly ' : ''}because ${cause}`)
     const [, second] = found[1] ?? []
     const rest = second ? `. ${capitalize(second)} avoids the others` : ''
-    return `${count} ${remedy ? `${capitalize(remedy)} avoids that${rest}.` : gapRemedy}`.trim()
+    return `${count} ${remedy ? `${capitalize(remedy)} avoids that${rest}.` : outageRemedy}`.trim()
   }
 
   #countText(cause = ''): string {

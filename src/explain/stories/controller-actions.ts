@@ -8,7 +8,7 @@ import { describeStep } from './step-clauses'
 
 const objectsMax = 2000
 /** Like steps are one action if no more than this lies between them. */
-const batchGap = seconds(1)
+const batchWindow = seconds(1)
 
 interface Batch {
   readonly topic: string
@@ -59,7 +59,7 @@ export class ControllerActions {
     const saw = decision && shortenVolumeNames(shortenPodNames(decision.saw))
     const isRefused = step.verb === 'refuse'
     const isLike = own?.topic === topic && own.action.saw === saw && own.count !== decision?.count
-    const joins = isLike && plural && time - own.action.time <= batchGap
+    const joins = isLike && plural && time - own.action.time <= batchWindow
     const count = subjects.length + (joins ? own.count : 0)
     const did = shortenVolumeNames(joins ? plural(countOf(count, kind)) : text)
     const batch = { topic, count, action: { actor, machine, time, saw, did, effect, isRefused } }
