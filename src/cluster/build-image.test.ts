@@ -167,7 +167,7 @@ describe('a Dockerfile', () => {
     'FROM alpine AS a\nFROM alpine\nRUN false\nFROM alpine\nCOPY --from=a --link /etc/passwd /',
     'FROM alpine\nARG M=+x\nCOPY --chmod=$M note /\nRUN test $(stat -c %a /note) = 755',
     'FROM alpine\nARG U=7\nCOPY --chown=$U . /a\nRUN test $(stat -c %u%g /a) = 77',
-    'FROM alpine\nARG U=tim\nRUN addgroup -g 7 a && adduser -D -G a $U\nCOPY --chown=$U:a note /\nUSER $U\nRUN test $(stat -c %u:%g /note) = 1000:7 && touch ~/a',
+    'FROM alpine\nARG U=tim\nRUN addgroup -g 700 a && adduser -D -G a $U\nCOPY --chown=$U:a note /\nUSER $U\nRUN test $(stat -c %u:%g /note) = 1000:700 && touch ~/a',
     'FROM debian\nRUN useradd -m -u 9000 tim\nUSER tim\nRUN test $(id -g) = 9000 && touch ~/a',
     'FROM alpine\nRUN --mount=type=cache,target=/c true\nEXPOSE 80-81',
   ])('%j builds', (dockerfile) => {

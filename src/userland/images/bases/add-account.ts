@@ -52,7 +52,9 @@ function* addAccount(process: Process, name: string, account: NewAccount): Task<
   if ((user ? users : groups).some((one) => one.name === name))
     return yield* fail(`${user ? 'user' : 'group'} '${name}' already exists`)
   const gids = groups.map(({ gid }) => gid)
-  const ownId = Number(id ?? freeId(user ? users.map(({ uid }) => uid) : gids))
+  const usedIds = user ? users.map(({ uid }) => uid) : gids
+  const ownId = Number(id ?? freeId(usedIds))
+  if (usedIds.includes(ownId)) return yield* fail(`${user ? 'uid' : 'gid'} '${ownId}' in use`)
   const group = groups.find((one) => [one.name, `${one.gid}`].includes(user?.group ?? name))
   if (user?.group && !group) return yield* fail(`group '${user.group}' does not exist`)
   const gid = group?.gid ?? freeId(gids, ownId)
