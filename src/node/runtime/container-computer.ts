@@ -10,11 +10,17 @@ import type { ImageFallback } from '../../userland/images/fallback'
 import { isPartial } from '../../userland/images/image'
 import { type LinuxKernel, linuxKernel } from '../../userland/linux/kernel'
 import type { Cgroup } from '../../userland/shell/cpu/cgroup'
-import { type BadScript, machineProgramPrefix } from '../../userland/shell/execute'
+import { machineProgramPrefix } from '../../userland/shell/execute'
 import type { Hardware } from '../../userland/shell/hardware'
 import type { ListedProcess } from '../../userland/shell/listed-process'
 import type { NamespaceIds } from '../../userland/shell/namespaces'
-import type { Computer, ContainerDeclaration, Program, StandIn } from '../../userland/shell/process'
+import type {
+  BadScript,
+  Computer,
+  ContainerDeclaration,
+  Program,
+  StandIn,
+} from '../../userland/shell/process'
 import { ProcessTable } from '../../userland/shell/process-table'
 import type { RunningProcess } from '../../userland/shell/running-process'
 import { capabilitiesOf } from './capabilities'

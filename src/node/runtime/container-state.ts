@@ -1,5 +1,5 @@
 // The state of a container: whether its programs are in memory, their source, and their exit.
-import type { BadScript } from '../../userland/shell/execute'
+import type { BadScript } from '../../userland/shell/process'
 import type { ContainerComputer } from './container-computer'
 import type { OomScope } from './cri'
 

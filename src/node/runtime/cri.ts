@@ -7,7 +7,7 @@ import type { Bytes } from '../../std/bytes'
 import type { FileSystem } from '../../userland/files/file-system'
 import type { User } from '../../userland/files/user'
 import type { HttpResponse, PortService } from '../../userland/net/network'
-import type { BadScript } from '../../userland/shell/execute'
+import type { BadScript } from '../../userland/shell/process'
 
 /**
  * The name under which any container runtime publishes its CRI service on a machine, in place of a

@@ -2,7 +2,7 @@ import type { UserFiles } from '../files/file-system'
 import { programIn, type RegularFile } from '../files/node'
 import { executeAccess } from '../files/user'
 import { absolute } from '../files/walk'
-import type { Computer, Program, Style } from './process'
+import type { BadScript, Computer, Program, Style } from './process'
 
 /** The program that a command resolves to, with its arguments. */
 export interface Executable {
@@ -12,12 +12,6 @@ export interface Executable {
    */
   readonly args: readonly string[]
   readonly style: Style
-}
-
-/** A script whose first line names no existing file. With Windows line ends, that ends in `\r`. */
-export interface BadScript {
-  readonly path: string
-  readonly interpreter: string
 }
 
 /**

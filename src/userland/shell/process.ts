@@ -10,7 +10,6 @@ import type { Download } from '../net/download'
 import type { Network } from '../net/network'
 import type { ParsedUrl } from '../net/url'
 import type { Cgroup } from './cpu/cgroup'
-import type { BadScript } from './execute'
 import type { Hardware } from './hardware'
 import type { ListedProcess } from './listed-process'
 import type { NamespaceIds, Namespaces } from './namespaces'
@@ -126,6 +125,12 @@ export interface Computer extends GapRecorder {
   recordGuessedProgram?(gap: Gap): void
   /** The guesses for what the container's image doesn't describe. Undefined on a machine. */
   readonly fallback?: Fallback | undefined
+}
+
+/** A script whose first line names no existing file. With Windows line ends, that ends in `\r`. */
+export interface BadScript {
+  readonly path: string
+  readonly interpreter: string
 }
 
 export interface StandIn extends CallScope {
