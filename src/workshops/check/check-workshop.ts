@@ -198,6 +198,11 @@ class Check {
 
   /** Saves a block whose name the text gives, or that is a solution. Returns the command that applies a solution. */
   async #save({ file, text, line }: Block, isApplied: boolean): Promise<readonly Command[]> {
+    if (file?.origin === 'template') {
+      const finding = { verdict: 'needs-input', gaps: [], conclusion: 'works' } as const
+      const place = `${this.#played.page.path}:${line}`
+      this.#ledger.add({ place, text: `cat >${file.name}\n${text}`, finding })
+    }
     if (!file || !(file.origin === 'text' || isApplied)) return []
     if (!this.student.isOnNode) await this.student.leaveShell()
     await this.student.type(saveCommand(file.name, text))

@@ -16,20 +16,21 @@ export interface Cause {
 }
 
 /** The messages of real programs that name what is missing. */
-const missingNamePatterns = [
+const missingNameForms = [
   // Error from server (NotFound): deployments.apps "web" not found
-  /"([^"\s]+)" not found/g,
+  /"([^"\s]+)" not found/,
   // error: the path "web.yaml" does not exist
-  /"([^"\s]+)" does not exist/g,
+  /"([^"\s]+)" does not exist/,
   // cat: notes.txt: No such file or directory
-  /([^\s:'"]+)['"]?: no such file or directory/gi,
+  /([^\s:'"]+)['"]?: [Nn]o such file or directory/,
   // no matches for kind "Certificate" in version "cert-manager.io/v1"
-  /(?:no matches for kind|doesn't have a resource type|no context exists with the name:) "([^"\s]+)"/g,
+  /(?:no matches for kind|doesn't have a resource type|no context exists with the name:) "([^"\s]+)"/,
   // Error: INSTALLATION FAILED: repo bitnami not found
-  /\brepo (\S+) not found/g,
+  /\brepo (\S+) not found/,
   // curl: (6) Could not resolve host: web.shop
-  /(?:Could not resolve host: |bad address ')([\w-]+)/g,
+  /(?:Could not resolve host: |bad address ')([\w-]+)/,
 ]
+const missingName = new RegExp(missingNameForms.map(({ source }) => source).join('|'), 'g')
 
 /** A line that only uses what it names, as `kubectl get pod web` does. */
 const readingLine =
@@ -41,8 +42,11 @@ export function findCause(
   errorOutput: string,
   earlier: readonly EarlierStep[],
 ): Cause | undefined {
-  const names = missingNamePatterns.flatMap((pattern) =>
-    [...errorOutput.matchAll(pattern)].map(([, name = '']) => name.replace(/^.*\/(?=.)/, '')),
+  const names = [...errorOutput.matchAll(missingName)].map((groups) =>
+    groups
+      .slice(1)
+      .join('')
+      .replace(/^.*\/(?=.)/, ''),
   )
   const variables = [...text.matchAll(/\$\{?([A-Za-z_]\w*)/g)]
     .map(([, name = '']) => name)
