@@ -1,3 +1,4 @@
+import { optionEntries } from '../../../../api/machinery/not-simulated'
 import type { Task } from '../../../../sim/task'
 import { losslessTextOf } from '../../../../std/bytes'
 import { reportUnsimulated } from '../../options'
@@ -98,32 +99,17 @@ export function builtinNamed(shell: Shell, name: string): Builtin | undefined {
 }
 
 /** The option letters that these builtins of bash read, or whose effect already holds. */
-const simulatedLetters = new Map(
-  Object.entries({
-    declare: 'aAfFgilprux',
-    typeset: 'aAfFgilprux',
-    local: 'aAilrux',
-    export: 'fnp',
-    readonly: 'aAp',
-    unset: 'fv',
-    cd: 'LP',
-    hash: 'r',
-    type: 'pPt',
-    jobs: 'lp',
-    wait: 'fn',
-  }),
-)
+const simulatedLetters = optionEntries(`declare=aAfFgilprux typeset=aAfFgilprux local=aAilrux
+  export=fnp readonly=aAp unset=fv cd=LP hash=r type=pPt jobs=lp wait=fn`)
 
 /** Prints the notice for the options that a builtin accepts without reading them. */
 export function* reportBuiltinOptions(shell: Shell, process: Applet): Task<void> {
   const [name = '', ...words] = process.args
-  const simulated = simulatedLetters.get(name)
+  const [simulated] = simulatedLetters.get(name) ?? []
   if (!simulated || shell.dialect !== 'bash') return
-  const ignored = [...parseBuiltinFlags(words).letters].filter((one) => !simulated.includes(one))
-  yield* reportUnsimulated(
-    process,
-    ignored.map((letter) => `-${letter}`),
-  )
+  const { letters } = parseBuiltinFlags(words)
+  const ignored = [...letters].flatMap((letter) => (simulated.includes(letter) ? [] : `-${letter}`))
+  yield* reportUnsimulated(process, ignored)
 }
 
 export const builtinNames = (shell: Shell): readonly string[] =>
