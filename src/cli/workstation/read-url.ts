@@ -5,7 +5,6 @@ import type { HttpResponse, NetworkError } from '../../userland/net/network'
 import { placeholderAddress } from '../../userland/net/placeholder-sites'
 import { hostHeader, type ParsedUrl, parseUrl, resolveRedirect } from '../../userland/net/url'
 import type { Process } from '../../userland/shell/process'
-import { resolveAddress } from '../../userland/shell/programs/network/addresses'
 import { isPublicUrl, tryDownload } from '../../userland/shell/programs/network/download'
 import { verifyServerCertificate } from '../../userland/shell/programs/network/trust'
 
@@ -37,8 +36,8 @@ function* get(process: Process, url: ParsedUrl): Task<HttpResponse | string> {
   const download = yield* tryDownload(process, url, request)
   if (download) return 'reason' in download ? download.message : download
   if (!computer.download && isPublicUrl(url)) {
-    const address = (yield* resolveAddress(process, host)) ?? placeholderAddress
-    if (address === placeholderAddress)
+    const found = yield* wait(computer.network.resolve(host, timeout))
+    if (!found.ok || found.value.every((address) => address === placeholderAddress))
       return computer.recordGap(refusedGap('download', `${scheme}://${host}${path}`, noInternet))
   }
   const outgoing = scheme === 'https' ? { ...request, tls: host } : request
