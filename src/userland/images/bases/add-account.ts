@@ -4,8 +4,8 @@ import type { Task } from '../../../sim/task'
 import { refusedGap } from '../../../std/gap'
 import { makePath } from '../../files/make-path'
 import { Accounts } from '../../shell/accounts'
-import { type OptionNames, Options, parseOptionsInto } from '../../shell/getopt'
-import { reportGap } from '../../shell/options'
+import { Options, parseOptionsInto } from '../../shell/getopt'
+import { type OptionRules, reportGap } from '../../shell/options'
 import type { Process, Program } from '../../shell/process'
 import { assumedGap } from '../servers/gaps'
 
@@ -13,17 +13,14 @@ interface NewAccount {
   readonly id: string | undefined
   readonly isSystem: boolean
   /** Undefined for a group. Without `group`, the user gets a new one of the same name. */
-  readonly user?: { readonly [key in 'group' | 'home' | 'shell']: string | undefined }
+  readonly user?: { readonly [key in 'group' | 'home' | 'shell' | 'comment']: string | undefined }
   readonly createsHome?: boolean
 }
 
-const userOf = (options: Options, group: string, home: string) => ({
-  group: options.value(group),
-  home: options.value(home),
-  shell: options.value('s'),
-})
-
-const accountProgram = (names: OptionNames, read: (options: Options) => NewAccount): Program =>
+const accountProgram = (
+  names: Omit<OptionRules, 'usage'>,
+  read: (options: Options) => NewAccount,
+): Program =>
   function* (process) {
     const options = new Options()
     const error = parseOptionsInto(options, process.args.slice(1), names)
@@ -58,10 +55,10 @@ function* addAccount(process: Process, name: string, account: NewAccount): Task<
   const group = groups.find((one) => [one.name, `${one.gid}`].includes(user?.group ?? name))
   if (user?.group && !group) return yield* fail(`group '${user.group}' does not exist`)
   const gid = group?.gid ?? freeId(gids, ownId)
-  const { home = `/home/${name}`, shell = '/bin/sh' } = user ?? {}
+  const { home = `/home/${name}`, shell = '/bin/sh', comment = '' } = user ?? {}
   const isWritten =
     (group || append('/etc/group', [name, 'x', gid, ''])) &&
-    (!user || append('/etc/passwd', [name, 'x', ownId, gid, '', home, shell]))
+    (!user || append('/etc/passwd', [name, 'x', ownId, gid, comment, home, shell]))
   if (!isWritten) return yield* fail('Permission denied.')
   if (isSystem && id === undefined)
     process.computer.recordGap(assumedGap('operand', name, `${name} gets the ID ${ownId}`))
@@ -79,12 +76,18 @@ const addGroup = accountProgram({ short: 'g:rS', long: { gid: 'g', system: 'r' }
 const useradd = accountProgram(
   {
     short: 'u:g:d:s:c:mrMUl',
+    redundant: 'M U l',
     long: { ...long, 'home-dir': 'd', 'create-home': 'm', 'user-group': 'U', 'no-log-init': 'l' },
   },
   (options) => ({
     id: options.value('u'),
     isSystem: options.has('r'),
-    user: userOf(options, 'g', 'd'),
+    user: {
+      group: options.value('g'),
+      home: options.value('d'),
+      shell: options.value('s'),
+      comment: options.value('c'),
+    },
     createsHome: options.has('m'),
   }),
 )
@@ -93,6 +96,7 @@ const useradd = accountProgram(
 const adduser = accountProgram(
   {
     short: 'u:G:h:s:g:SDH',
+    redundant: 'D group',
     long: {
       ...{ uid: 'u', gid: 'G', home: 'h', shell: 's', gecos: 'g', comment: 'g', system: 'S' },
       ...{ ingroup: 'G', group: '', 'disabled-password': 'D', 'no-create-home': 'H' },
@@ -101,7 +105,12 @@ const adduser = accountProgram(
   (options) => ({
     id: options.value('u'),
     isSystem: options.has('S'),
-    user: userOf(options, 'G', 'h'),
+    user: {
+      group: options.value('G'),
+      home: options.value('h'),
+      shell: options.value('s'),
+      comment: options.value('g'),
+    },
     createsHome: !options.has('H'),
   }),
 )
