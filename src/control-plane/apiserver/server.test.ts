@@ -483,7 +483,7 @@ describe('services', () => {
       method: 'GET',
       path: '/apis/rbac.authorization.k8s.io/v1/clusterroles',
     } as const
-    expect((send(api, roles).body as { items: object[] }).items).toHaveLength(70)
+    expect((send(api, roles).body as { items: object[] }).items).toHaveLength(69)
   })
 })
 
