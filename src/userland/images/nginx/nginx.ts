@@ -396,9 +396,9 @@ function respond(
 ) {
   const incoming = { request, from, port }
   // The version is negotiated before the server's name is known.
-  const setting =
-    request.tls !== undefined &&
-    new Exchange(worker, site, defaultServer(site, port), incoming).setting('ssl_protocols')
+  const directives =
+    request.tls === undefined ? [] : [site.http, defaultServer(site, port).directives]
+  const setting = directives.flat().findLast(({ name }) => name === 'ssl_protocols')?.args
   const negotiate =
     request.negotiateTls ?? ((own) => defaultTlsVersions.some((one) => own.includes(one)))
   if (setting && !negotiate(setting)) return { status: 400, body: '', tlsAlert: 'protocol version' }
