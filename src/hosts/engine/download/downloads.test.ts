@@ -160,7 +160,7 @@ describe("the user's computer", () => {
   })
 })
 
-it('gives pods and machines a marked stand-in, and never asks the host', async () => {
+it('gives pods and machines a marked placeholder, and never asks the host', async () => {
   requested.length = 0
   await first.command([{ type: 'settle' }])
   await type(
@@ -170,7 +170,7 @@ it('gives pods and machines a marked stand-in, and never asks the host', async (
   expect(await inPod('http://info.cern.ch')).toContain("Kubarium's placeholder for info.cern.ch")
   expect(await inPod('https://k8s.io/examples/a.yaml')).toContain('404 Not Found')
   expect(await inPod(`${site}/a.yaml`)).toContain('bad address')
-  expect(await type('ssh worker-1 curl -sS https://example.com')).toContain('stand-in')
+  expect(await type('ssh worker-1 curl -sS https://example.com')).toContain('placeholder')
   expect(await type(`ssh master-1 kubectl apply -f ${site}/a.yaml`)).toContain('no internet access')
   expect(requested).toEqual([])
 })

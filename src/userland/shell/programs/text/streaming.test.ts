@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
+import '../../../../testing/fixtures/all-modules'
 import { TestComputer } from '../../../../testing/fixtures/computer'
 import { newDevice, newProgram } from '../../../files/node'
 import type { Program } from '../../process'
