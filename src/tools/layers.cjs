@@ -217,7 +217,7 @@ const table = {
     'api',
     'sim',
   ],
-  'add-ons/cloud': ['lab/(spec|state)', 'client', 'api', 'sim'],
+  'add-ons/cloud': ['lab/(spec|state)', 'runtime/pod-program', 'net', 'client', 'api', 'sim'],
   'add-ons/metrics-server': [
     'in-cluster',
     'runtime/pod-program',

@@ -64,6 +64,7 @@ function serveNames(text: string, zone: string): void {
     wall: () => 0,
     random: () => 0,
     log: () => {},
+    recordGap: ({ notice }) => notice,
     fail: () => {},
     addresses: () => ['10.244.0.2'],
     read: (path) => files.get(path),
