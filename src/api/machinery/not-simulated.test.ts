@@ -1,10 +1,12 @@
 import { expect, it } from 'vitest'
-import { notSimulatedNotice, unsimulatedOptions } from './not-simulated'
+import { ignoredOptions, unsimulatedOptions } from './not-simulated'
 
 it('names each ignored option once, in one line', () => {
-  expect(notSimulatedNotice([])).toBeUndefined()
-  expect(notSimulatedNotice(['-X', '-X'])).toBe("Kubarium doesn't simulate -X, so it has no effect")
-  expect(notSimulatedNotice(['gzip', 'aio', 'ssi'], 'directive')).toBe(
+  expect(ignoredOptions([])).toBeUndefined()
+  expect(ignoredOptions(['-X', '-X'])?.notice).toBe(
+    "Kubarium doesn't simulate -X, so it has no effect",
+  )
+  expect(ignoredOptions(['gzip', 'aio', 'ssi'], 'directive')?.notice).toBe(
     "Kubarium doesn't simulate the directives gzip, aio and ssi, so they have no effect",
   )
 })

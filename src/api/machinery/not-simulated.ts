@@ -48,27 +48,23 @@ export function unsimulatedOptions(given: Iterable<string>, support: OptionSuppo
   return [...new Set(given)].filter((name) => !silent.has(name))
 }
 
-/** Returns the gap for ignored options. `noun` is as for `notSimulatedNotice`. Undefined if there are none. */
+/**
+ * Returns the gap for ignored options, each named as the user wrote it. `noun` is singular, such as
+ * `directive`, for names that need one. Undefined if there are no names.
+ */
 export function ignoredOptions(
   names: Iterable<string>,
   noun?: string,
   kind: GapKind = 'option',
 ): Gap | undefined {
-  const unique = [...new Set(names)]
-  const notice = notSimulatedNotice(unique, noun)
-  return notice === undefined ? undefined : ignoredGap(kind, unique.join(', '), notice)
-}
-
-/**
- * Returns the notice for ignored options, each named as the user wrote it. `kind` is a singular
- * noun, such as `directive`, for names that need one. Undefined if there are no names.
- */
-export function notSimulatedNotice(names: Iterable<string>, kind?: string): string | undefined {
-  const others = [...new Set(names)]
-  const last = others.pop()
-  if (last === undefined) return undefined
-  const isPlural = others.length > 0
-  const noun = kind ? `the ${kind}${isPlural ? 's' : ''} ` : ''
-  const list = isPlural ? `${others.join(', ')} and ${last}` : last
-  return `Kubarium doesn't simulate ${noun}${list}, so ${isPlural ? 'they have' : 'it has'} no effect`
+  const all = [...new Set(names)]
+  if (all.length === 0) return undefined
+  const isPlural = all.length > 1
+  const article = noun ? `the ${noun}${isPlural ? 's' : ''} ` : ''
+  const list = isPlural ? `${all.slice(0, -1).join(', ')} and ${all.at(-1)}` : all[0]
+  return ignoredGap(
+    kind,
+    all.join(', '),
+    `Kubarium doesn't simulate ${article}${list}, so ${isPlural ? 'they have' : 'it has'} no effect`,
+  )
 }

@@ -2,6 +2,7 @@ import { type Downloader, refuseDownload } from '../../hosts/engine/download/dow
 import type { TypedLineResult } from '../../lab/commands/commands'
 import type { DownloadResult } from '../../lab/host/download'
 import { millis, seconds } from '../../sim/time'
+import { assertGapsRecorded } from '../checkers/gap-notices'
 import type { Scenario } from '../scenario/scenario'
 
 /** How long a command line may run, in virtual time. */
@@ -14,6 +15,7 @@ function* runLine(
   line: string,
 ): Generator<string, TypedLineResult, DownloadResult> {
   const { sim } = cluster
+  const { reachedCount } = sim.causes.gaps
   let result: ReturnType<typeof cluster.type> = 'nothing was typed'
   sim.inject('workstation.type', () => {
     result = cluster.type({ session: 'test', line })
@@ -29,6 +31,7 @@ function* runLine(
       sim.inject('workstation.download', () => cluster.perform(command))
     }
   }
+  assertGapsRecorded(sim.causes.gaps, reachedCount, typed.value)
   return typed.value
 }
 
