@@ -15,6 +15,7 @@ import type {
 import type { Diagnosis } from '../lab/diagnosis/diagnosis'
 import type { DownloadResponse } from '../lab/host/download'
 import type { HelmRequest } from '../lab/inspections/charts'
+import { inspectGaps } from '../lab/inspections/gaps'
 import type { HistoryRequest } from '../lab/inspections/history'
 import type {
   CompletionInspection,
@@ -544,10 +545,7 @@ export class Cluster {
   ): Inspection | undefined {
     if (request.kind === 'scripts') return this.scripts.inspect()
     if (request.kind === 'lines') return this.commandLog.outcomes.inspect(request.after)
-    if (request.kind === 'gaps') {
-      const { gaps } = this.sim.causes
-      return { kind: 'gaps', reachedCount: gaps.reachedCount, entries: gaps.since(request.after) }
-    }
+    if (request.kind === 'gaps') return inspectGaps(this.sim.causes.gaps, request)
     if (request.kind === 'carryOver') return this.laptop.carryOver()
     if (request.kind === 'files') return this.laptop.homeFiles()
     if (

@@ -1,5 +1,5 @@
 import type { Status } from '../../api/generated/meta-v1'
-import { fieldNotice, unsimulatedPodFields } from '../../api/kinds/pod/unsimulated-fields'
+import { fieldGap, unsimulatedPodFields } from '../../api/kinds/pod/unsimulated-fields'
 import { type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
 import {
   type ApiResource,
@@ -104,7 +104,7 @@ export class Client {
       const isGenerated =
         stored?.metadata?.labels?.['app.kubernetes.io/managed-by'] === 'kubectl-debug'
       for (const field of isGenerated ? [] : unsimulatedPodFields(stored?.kind, stored))
-        yield* this.#warn(fieldNotice(field))
+        yield* this.#warn(this.#env.recordGap(fieldGap(field)))
     }
     return response
   }

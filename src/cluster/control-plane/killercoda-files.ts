@@ -19,10 +19,11 @@ export function killercodaFiles(spec: ClusterSpec, node: { name: string; ip: str
     '/usr/local/bin/launch.sh': script(`echo Waiting for Kubernetes to start...
 until kubectl get nodes 2>&1 | grep -qw Ready; do sleep 1; done
 echo Kubernetes started`),
+    // For any other subcommand, the call of a missing program records the gap.
     '/usr/local/bin/minikube': script(`case $1 in
 ip) echo ${master};;
 start) launch.sh;;
-*) echo 'This is a kubeadm cluster, so Kubarium simulates only "minikube ip" and "minikube start".' >&2; exit 127;;
+*) echo 'This kubeadm cluster has only "minikube ip" and "minikube start".' >&2; "minikube-$1" 2>/dev/null;;
 esac`),
   }
 }

@@ -1,5 +1,5 @@
 // The run's gap record, as the lab channel and `lab gaps` give it.
-import type { GapEntry } from '../../sim/gap-record'
+import type { GapEntry, GapRecord } from '../../sim/gap-record'
 import type { Gap } from '../../std/gap'
 
 export interface GapsRequest {
@@ -13,6 +13,12 @@ export interface GapsInspection {
   readonly reachedCount: number
   readonly entries: readonly GapEntry[]
 }
+
+export const inspectGaps = (record: GapRecord, { after }: GapsRequest): GapsInspection => ({
+  kind: 'gaps',
+  reachedCount: record.reachedCount,
+  entries: record.since(after),
+})
 
 const handlingWords = { refused: 'Refused', ignored: 'Ignored', guessed: 'Guessed' } as const
 

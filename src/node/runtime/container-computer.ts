@@ -25,6 +25,7 @@ import { ProcessTable } from '../../userland/shell/process-table'
 import type { RunningProcess } from '../../userland/shell/running-process'
 import { capabilitiesOf } from './capabilities'
 import { containerFiles, updateConfigVolume } from './container-files'
+import { recordContainerGap } from './container-gaps'
 import type { ContainerOptions } from './container-options'
 import type { ConfigVolumeFiles, ContainerConfig, ContainerLimits } from './cri'
 import { createFallback } from './launch'
@@ -60,12 +61,6 @@ export interface Replay {
   readonly now: Micros
   /** How far the container's replayed startup is still behind the simulation's clock. */
   readonly left: Micros
-}
-
-export function recordContainerGap({ host, sandbox, config }: ContainerOptions, gap: Gap): string {
-  const { causes, self } = host.machine
-  const pod = `${sandbox.config.namespace}/${sandbox.config.name}`
-  return causes.gaps.add(gap, { machine: self.machine, pod, image: config.image })
 }
 
 /**

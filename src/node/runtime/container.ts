@@ -4,7 +4,7 @@ import { type Micros, seconds } from '../../sim/time'
 import { type Bytes, textOf } from '../../std/bytes'
 import type { Gap } from '../../std/gap'
 import { root } from '../../userland/files/user'
-import { isPartial, standInGap } from '../../userland/images/image'
+import { isPartial } from '../../userland/images/image'
 import type { Executable } from '../../userland/shell/execute'
 import type { CompletionContext } from '../../userland/shell/language/typing/completion-context'
 import type { PidNamespace } from '../../userland/shell/process-table'
@@ -12,7 +12,8 @@ import type { RunningProcess } from '../../userland/shell/running-process'
 import { signalNamed } from '../../userland/shell/signals'
 import { argvOf } from './command'
 import { Component, type ProcessProgramFactory } from './component'
-import { type ComputerOwner, ContainerComputer, recordContainerGap } from './container-computer'
+import { type ComputerOwner, ContainerComputer } from './container-computer'
+import { recordContainerGap, recordGuess, recordUnknownImage } from './container-gaps'
 import type { LineText } from './container-logs'
 import type { ContainerOptions } from './container-options'
 import type { BehaviorSource, ContainerExit, State } from './container-state'
@@ -124,11 +125,8 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
   }
 
   recordGuessedProgram(gap: Gap): void {
-    const { image, config } = this.#options
     this.#isGuess = true
-    // The start has recorded an unknown image. A built one is a stand-in only from here on.
-    if (!image.guess) this.#computer.recordGap(gap)
-    else if (image.built) this.#computer.recordGap(standInGap(config.image))
+    recordGuess(this.#computer, this.#options, gap)
   }
 
   get workingSetBytes(): number {
@@ -312,8 +310,7 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
         return undefined
       }
     }
-    if (image.guess && !image.built && !image.isUserDescribed)
-      recordContainerGap(this.#options, standInGap(config.image))
+    recordUnknownImage(this.#options)
     // A stated behavior belongs to the pod, so no other container's startup can stand for it.
     const canIdle = !config.stdin && !config.tty && !config.callScope?.().behavior
     // A container that shares its PID namespace can't defer its startup, because other containers

@@ -78,5 +78,3 @@ export function fieldGap({ path, sentence }: FoundField): Gap {
   const name = fieldText(path)
   return ignoredGap('field', name, `Kubarium doesn't simulate ${name}. ${sentence}`)
 }
-
-export const fieldNotice = (field: FoundField): string => fieldGap(field).notice

@@ -73,6 +73,15 @@ export function recordPlaceholderSite(
   )
 }
 
+/** The signing key of Kubernetes' packages, which kubeadm's installation guide downloads. */
+const repositoryKeyUrl = /^https:\/\/pkgs\.k8s\.io\/core:\/stable:\/v1\.\d+\/deb\/Release\.key$/
+
+function repositoryKey({ computer }: Process, url: ParsedUrl): string {
+  const notice = "This key is a placeholder, because Kubarium's apt checks no signatures."
+  computer.recordGap(guessedGap('download', urlText(url), notice))
+  return `-----BEGIN PGP PUBLIC KEY BLOCK-----\nComment: ${notice}\n\nS3ViYXJpdW0K\n-----END PGP PUBLIC KEY BLOCK-----\n`
+}
+
 /**
  * Downloads a URL through the host. Undefined if the request belongs on the simulated network: the
  * computer is not the user's own, the lab publishes the name, or it exists nowhere.
@@ -83,6 +92,8 @@ export function* tryDownload(
   { method, headers, timeoutFlags = [] }: DownloadRequest,
 ): Task<HttpResponse | DownloadError | undefined> {
   const { computer, pid } = process
+  if (repositoryKeyUrl.test(urlText(url)))
+    return { status: 200, headers: {}, body: repositoryKey(process, url) }
   if (!computer.download || !isPublicUrl(url)) return undefined
   const found = yield* wait(computer.network.resolve(url.host, seconds(30), { isCheck: true }))
   const address = found.ok ? found.value[0] : undefined
