@@ -71,7 +71,7 @@ export const serverSystem = once(() =>
   ),
 )
 
-export const aptSourcePath = '/etc/apt/sources.list.d/kubernetes.list'
+const aptSourcePath = '/etc/apt/sources.list.d/kubernetes.list'
 export const kubernetesRepository = `https://pkgs.k8s.io/core:/stable:/v${majorMinor}/deb`
 
 /** Returns the root file tree of a Node, prepared as "Installing kubeadm" describes. */

@@ -573,6 +573,7 @@ export class Datapath implements Process, MachineHttp {
     const isLoopback = packet.loopback !== undefined || packet.ip === loopback
     if (!pod.listens(port, transportOf(payload), !isLoopback)) {
       trace?.add({ ...hop, fault: 'refused' })
+      pod.noteRefusal?.(port)
       return Future.resolved(refused)
     }
     const result = new Future<Reply>()

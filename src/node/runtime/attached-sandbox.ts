@@ -48,6 +48,10 @@ export class AttachedSandbox implements PodPort {
     return !onPodAddress || !this.#shim.service(this.#id, port, protocol)?.isLoopbackOnly
   }
 
+  noteRefusal(port: number): void {
+    this.#shim.recordClosedPort(this.#id, `${this.namespace}/${this.name}`, port)
+  }
+
   handle(port: number, payload: NetworkPayload, from: string): ReturnType<PodPort['handle']> {
     return this.#shim.handle(this.#id, port, payload, from)
   }

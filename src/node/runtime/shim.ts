@@ -1,6 +1,7 @@
 import type { Process, ProcessEnv, ProcessFactory } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
+import { guessedGap } from '../../std/gap'
 import { treeOf } from '../../userland/files/build'
 import {
   installSystem,
@@ -287,6 +288,15 @@ export class Shim implements Process {
     const socket = sandbox?.sockets.at(port, protocol, sandboxId)
     if (socket) return !onPodAddress || !isOnLoopback(socket)
     return this.#componentAt(sandboxId, port)?.listens(port, onPodAddress) === true
+  }
+
+  /** Records a gap if the pod has a stand-in, whose real program may listen on the port. */
+  recordClosedPort(sandboxId: string, pod: string, port: number): void {
+    const { containers = [], sockets } = this.#sandboxes.get(sandboxId) ?? {}
+    if (sockets?.at(port, 'tcp') || !containers.some(({ source }) => source === 'guessed')) return
+    const notice = `A stand-in refused the connection, but its real program may listen on port ${port}`
+    const { causes, self } = this.#env
+    causes.gaps.add(guessedGap('operand', `port ${port}`, notice), { machine: self.machine, pod })
   }
 
   handle(

@@ -18,6 +18,8 @@ export interface PodPort {
   /** The pod's labels at the time when it started. */
   readonly labels?: { readonly [name: string]: string }
   listens(port: number, protocol: Transport, onPodAddress?: boolean): boolean
+  /** Called after a connection to a closed port, for the gap record. */
+  noteRefusal?(port: number): void
   /**
    * Delivers a payload to the server on a port. Undefined if the server accepts the connection but
    * doesn't understand the protocol.

@@ -22,6 +22,9 @@ export interface PlayedPage {
   isUnreadable?: boolean
 }
 
+const findStoppedScript = (pages: readonly PlayedPage[]): LedgerStep | undefined =>
+  pages.flatMap(({ scripts }) => scripts).find(({ finding }) => finding.errorOutput !== undefined)
+
 export function buildReport(
   { title, preset }: Workshop,
   played: readonly PlayedPage[],
@@ -43,15 +46,24 @@ export function buildReport(
     })
     // A page of prose is fine between others, but proves nothing alone.
     const isUnknown = one.isUnreadable || !played.some(isPlayed)
+    const stopped = isPlayed(one) && findStoppedScript(played.slice(0, page))
     const conclusion = worstConclusion([
       ...scripts,
       ...commands,
       ...checks,
-      { conclusion: isUnknown ? 'look-at-it' : concludeFromGaps(one.gaps) },
+      { conclusion: isUnknown || stopped ? 'look-at-it' : concludeFromGaps(one.gaps) },
     ])
     const isProse = !isPlayed(one) && !one.isUnreadable
     const unread = [
       ...(isProse ? [{ line: 0, text: 'It has no commands to play.' }] : []),
+      ...(stopped
+        ? [
+            {
+              line: 0,
+              text: `The script ${stopped.place} stopped early, so the cluster may differ from the text.`,
+            },
+          ]
+        : []),
       ...one.unread,
     ]
     const report = {

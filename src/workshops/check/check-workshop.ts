@@ -1,8 +1,10 @@
 // Plays a workshop from its first page to its last, and reports what a student will meet.
 import { minutes } from '../../sim/time'
 import { OpenError } from '../../transfer/app/limits'
+import { baseName } from '../../transfer/app/paths'
 import { appliedFiles } from '../format/applied-files'
 import { readTextOrNone } from '../format/files'
+import { isManifest } from '../format/manifests'
 import { type ParsedPage, parsePage } from '../format/parse-page'
 import { workshopSpec } from '../format/read-workshop'
 import {
@@ -16,7 +18,7 @@ import { install, prepareDirectory, saveCommand } from '../play/install'
 import { lineMinutesMax } from '../play/lines'
 import { foregroundLine, scriptLine, startScript, verify } from '../play/scripts'
 import { buildReport, type PlayedPage } from './build-report'
-import { judgeCheck } from './judge'
+import { judgeCheck, judgeIntent } from './judge'
 import { Ledger } from './ledger'
 import type { WorkshopReport } from './report'
 import { type CheckHost, Student } from './student'
@@ -27,8 +29,10 @@ const endlessScript = `It didn't end within ${lineMinutesMax} minutes of the clu
 const onlyReads = ({ text }: Command): boolean => /^(kubectl|k) (get|describe|logs) /.test(text)
 
 /** Whether a checked step means a manifest to be applied, although none of its commands does so. */
-function isSolution({ file, isInDetails }: Block, blocks: readonly Block[]): boolean {
-  if (file?.origin !== 'made-up') return false
+function isSolution({ file, text, isInDetails }: Block, blocks: readonly Block[]): boolean {
+  const isUnused = file && !commandsOf(blocks).some((one) => one.text.includes(baseName(file.name)))
+  const isNamed = file?.origin === 'text' && isUnused && isManifest(text)
+  if (file?.origin !== 'made-up' && !isNamed) return false
   return isInDetails || commandsOf(blocks).every((one) => onlyReads(one) || / exec /.test(one.text))
 }
 
@@ -190,10 +194,18 @@ class Check {
       const step = this.#ledger.add({
         place: `${page.path}:${command.line}`,
         text: this.#withManifests(command.text, parsed),
-        finding: await this.student.run(command),
+        finding: judgeIntent(await this.student.run(command), this.#textAfter(command, parsed)),
       })
       this.#played.commands.push([command, step])
     }
+  }
+
+  /** Returns the page's text between a command and the next block that has commands. */
+  #textAfter({ text, line }: Command, { blocks }: ParsedPage): string {
+    const start = line + text.split('\n').length - 1
+    const next = [...blocks.values()].find((one) => one.line > start && one.parts.length > 0)
+    const lines = readTextOrNone(this.#workshop, this.#played.page.path).split('\n')
+    return lines.slice(start, next?.line).join('\n')
   }
 
   /** Saves a block whose name the text gives, or that is a solution. Returns the command that applies a solution. */

@@ -21,6 +21,11 @@ const pages: Record<string, readonly [Conclusion, string]> = {
     ),
   ],
   edited: ['works', commands('vim own.yaml', 'kubectl apply -f own.yaml')],
+  corrected: ['works', commands('echo a >c.yaml', 'nano c.yaml', 'kubectl create -f c.yaml')],
+  intended: [
+    'works',
+    `${commands('kubectl get pod gone')}It prints \`Error from server (NotFound): pods "gone" not found\`.`,
+  ],
   saved: ['works', `Save this as \`web.yaml\`:\n\n\`\`\`yaml\n${pod('web', '}]')}\n\`\`\`\n`],
   ignored: ['works-with-differences', commands('cat /etc/hosts | tac -b >/dev/null 2>&1')],
   'stand-in': ['works-with-differences', commands('kubectl create deploy a --image ann/app:1')],
@@ -37,6 +42,17 @@ const pages: Record<string, readonly [Conclusion, string]> = {
     'cannot-be-finished',
     commands(
       `kubectl apply -f - <<EOF\n${pod('nfs', ', volumeMounts: [{name: a, mountPath: /a}]}]')}\n  volumes: [{name: a, iscsi: {targetPortal: "10.0.0.9:3260", iqn: "iqn.2001-04.a.b:c", lun: 0}}]\nEOF`,
+    ),
+  ],
+  unrelated: [
+    'look-at-it',
+    commands('ssh ubuntu true', 'kubectl drain ubuntu', 'kubectl uncordon ubuntu'),
+  ],
+  'closed-port': [
+    'look-at-it',
+    commands(
+      'kubectl run b --image ann/app:1',
+      "minikube ssh curl $(kubectl get pod b -o jsonpath='{.status.podIP}'):9876",
     ),
   ],
   mistake: ['look-at-it', commands('kubectl get pod absent | grep Running')],
@@ -74,6 +90,7 @@ describe('the check', () => {
       ['refused.md:2', 'made.yaml'],
       [undefined, undefined],
     ])
+    expect(on('unrelated').filter(({ mayFollowFrom }) => mayFollowFrom)).toEqual([])
     expect(on('edited')[1]).toMatchObject({ verdict: 'needs-input', mayFollowFrom: 'edited.md:2' })
   })
 
@@ -84,6 +101,7 @@ describe('the check', () => {
 
   it('gives a stand-in to the command that created its Deployment', () => {
     expect(on('stand-in')).toMatchObject([{ verdict: 'ok', gaps: [{ name: 'ann/app:1' }] }])
+    expect(on('closed-port')[1]?.gaps).toMatchObject([{ name: 'port 9876' }])
     expect(report.standIns).toEqual(['ann/app:1'])
   })
 

@@ -8,6 +8,8 @@ export interface EarlierStep {
   /** Its text, with that of the manifests that it applies. */
   readonly text: string
   readonly finding: Finding
+  /** What it lacked itself, and so can't have been meant to make. */
+  readonly lacks?: string
 }
 
 export interface Cause {
@@ -32,9 +34,20 @@ const missingNameForms = [
 ]
 const missingName = new RegExp(missingNameForms.map(({ source }) => source).join('|'), 'g')
 
-/** A line that only uses what it names, as `kubectl get pod web` does. */
-const readingLine =
-  /^\s*(#|(sudo )?(cd|ls|less|rm|grep|test|\[|echo [^>]*$|cat [^>]*$|(kubectl|k)( -\S+( \S+)?)* (get|describe|logs|exec|delete|wait|rollout|top|auth|scale|set|label|annotate|patch|edit|port-forward)\b[^>]*$))/
+/** Only this much of a line is compared with the forms, which take quadratic time. */
+const lineLengthMax = 500
+/** Each captures the part of a line that names what it makes, and has an example. */
+const makerForms = Object.values({
+  'kubectl create namespace shop':
+    /\b(?:kubectl|k) .*?\b(?:create|run|expose|autoscale|set-context) (.*)/,
+  'helm repo add bitnami URL': /\bhelm .*?\b(?:install|repo add|create) (.*)/,
+  'git clone URL/shop.git': /\b(?:git clone|mkdir|touch|tee|vim?|nano|wget|curl .*-\w*O\w*) (.*)/,
+  'cp a.yaml b.yaml': /\b(?:cp|mv|ln) .* (\S+)\s*$/,
+  'kompose convert -o web.yaml': /(?:>| -o| -out| -keyout| --output)[ =]*([^\s&].*)/,
+  '  name: web': /^ {1,4}name: (.*)/,
+})
+/** `vim web.yaml`, which changes a file that may exist. */
+const editedFile = /^(?:sudo )?(?:vim?|nano|code) +([^\s+-]\S*)/
 
 /** Undefined if no earlier step is known to make what `text` lacks. `earlier` is in the order of play. */
 export function findCause(
@@ -58,19 +71,32 @@ export function findCause(
   for (const [lacks, isMaker] of candidates) {
     // If a later step has made it, the earlier one explains nothing.
     const step = earlier.findLast((one) => one.text.split('\n').some(isMaker))
-    if (step && didNotRun(step, isMaker)) return { step, lacks }
+    if (step && step.lacks !== lacks && didNotRun(step, isMaker)) return { step, lacks }
   }
-  return undefined
+  return findEdit(text, earlier)
 }
 
 const assigns = (text: string, variable: string): boolean =>
   text.split(/[\s;(]+/).some((word) => word.startsWith(`${variable}=`))
 
 function makes(line: string, name: string): boolean {
-  if (readingLine.test(line)) return false
+  if (/^\s*#/.test(line)) return false
+  const made = makerForms
+    .map((form) => form.exec(line.slice(0, lineLengthMax))?.[1] ?? '')
+    .join(' ')
   // A namespace or an input is needed by the line, not made by it.
-  const words = line.replace(/(^|\s)(-n|--namespace|-f|--filename|namespace:)[ =]\S+/g, '')
+  const words = made.replace(/(^|\s)(-n|--namespace|-f|--filename|--from-\S+?|--image)[ =]\S+/g, '')
   return words.split(/[^\w.-]+/).some((word) => word.replace(/\.git$/, '') === name)
+}
+
+/** Returns the step in which the student edits a file that `text` uses. Undefined if there is none. */
+function findEdit(text: string, earlier: readonly EarlierStep[]): Cause | undefined {
+  const words = text.split(/[\s=]+/)
+  for (const step of earlier.toReversed()) {
+    const [, file = ''] = editedFile.exec(step.text) ?? []
+    if (file && words.includes(file)) return { step, lacks: `the student's edit of ${file}` }
+  }
+  return undefined
 }
 
 /** Whether the step stopped or was skipped, or else the line that makes it has a refused program. */

@@ -118,3 +118,25 @@ export function judgeCheck(result: CheckResult, hasSolution: boolean): Finding {
     errorOutput: hasSolution ? plainOutput(output) : '',
   }
 }
+
+/** This many consecutive words of an error must be in the text, for the failure to be intended. */
+const quotedWordsMin = 5
+
+/** A failure is intended if the text that follows its command quotes the error. */
+export function judgeIntent(finding: Finding, followingText: string): Finding {
+  if (finding.verdict !== 'failed') return finding
+  const wordsOf = (text: string) => text.toLowerCase().match(/[\p{L}\d]+/gu) ?? []
+  const shown = ` ${wordsOf(followingText).join(' ')} `
+  // Only the last line counts, because earlier ones may be ordinary output.
+  const words = wordsOf(finding.detail?.split('\n').at(-1) ?? '')
+  const isQuoted = words
+    .slice(quotedWordsMin - 1)
+    .some((_, at) => shown.includes(` ${words.slice(at, at + quotedWordsMin).join(' ')} `))
+  if (!isQuoted) return finding
+  return {
+    ...finding,
+    detail: `${finding.detail}\nThe page shows this error, so it is intended.`,
+    conclusion: finding.gaps.length > 0 ? 'works-with-differences' : 'works',
+    errorOutput: undefined,
+  }
+}

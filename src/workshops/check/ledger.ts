@@ -7,7 +7,6 @@ import { type Conclusion, type Judgment, type StepReport, worstConclusion } from
 
 export interface LedgerStep extends EarlierStep {
   readonly mayFollowFrom?: string
-  readonly lacks?: string
   /** What it reached after it had ended, as in the pods that it created. */
   readonly laterGaps: ReachedGap[]
 }
@@ -20,7 +19,7 @@ export class Ledger {
   add(step: EarlierStep): LedgerStep {
     const { text, finding } = step
     const cause =
-      finding.verdict === 'failed'
+      finding.verdict === 'failed' && finding.conclusion === 'look-at-it'
         ? findCause(text, finding.errorOutput ?? '', this.#steps)
         : undefined
     const added: LedgerStep = {

@@ -105,7 +105,7 @@ function* install(
   )
   if (!assumesYes) {
     yield* process.print('Do you want to continue? [Y/n] ')
-    const reply = process.terminal ? yield* newLineReader(process.input)() : undefined
+    const reply = yield* newLineReader(process.input)()
     if (reply === undefined || !/^\s*(y|$)/i.test(reply)) {
       yield* process.print('Abort.\n')
       return 1
