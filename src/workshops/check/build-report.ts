@@ -22,8 +22,10 @@ export interface PlayedPage {
   isUnreadable?: boolean
 }
 
-const findStoppedScript = (pages: readonly PlayedPage[]): LedgerStep | undefined =>
-  pages.flatMap(({ scripts }) => scripts).find(({ finding }) => finding.errorOutput !== undefined)
+const findUnfinishedScript = (pages: readonly PlayedPage[]): LedgerStep | undefined =>
+  pages
+    .flatMap(({ scripts }) => scripts)
+    .find(({ finding }) => finding.verdict !== 'ok' && !finding.conclusion.startsWith('works'))
 
 export function buildReport(
   { title, preset }: Workshop,
@@ -46,21 +48,21 @@ export function buildReport(
     })
     // A page of prose is fine between others, but proves nothing alone.
     const isUnknown = one.isUnreadable || !played.some(isPlayed)
-    const stopped = isPlayed(one) && findStoppedScript(played.slice(0, page))
+    const unfinished = isPlayed(one) && findUnfinishedScript(played.slice(0, page))
     const conclusion = worstConclusion([
       ...scripts,
       ...commands,
       ...checks,
-      { conclusion: isUnknown || stopped ? 'look-at-it' : concludeFromGaps(one.gaps) },
+      { conclusion: isUnknown || unfinished ? 'look-at-it' : concludeFromGaps(one.gaps) },
     ])
     const isProse = !isPlayed(one) && !one.isUnreadable
     const unread = [
       ...(isProse ? [{ line: 0, text: 'It has no commands to play.' }] : []),
-      ...(stopped
+      ...(unfinished
         ? [
             {
               line: 0,
-              text: `The script ${stopped.place} stopped early, so the cluster may differ from the text.`,
+              text: `The script ${unfinished.place} didn't do all its work, so the cluster may differ from the text.`,
             },
           ]
         : []),

@@ -18,13 +18,14 @@ import { install, prepareDirectory, saveCommand } from '../play/install'
 import { lineMinutesMax } from '../play/lines'
 import { foregroundLine, scriptLine, startScript, verify } from '../play/scripts'
 import { buildReport, type PlayedPage } from './build-report'
+import { objectLines } from './evidence'
 import { judgeCheck, judgeIntent } from './judge'
 import { Ledger } from './ledger'
 import type { WorkshopReport } from './report'
 import { type CheckHost, Student } from './student'
 import type { TypedOutcome } from './terminal'
 
-const endlessScript = `It didn't end within ${lineMinutesMax} minutes of the cluster's time, so the check went on. Make it exit, unless it has to keep running.`
+const endlessScript = `It didn't end within ${lineMinutesMax} minutes of the cluster's time, so the check went on. It may wait for something that doesn't come.`
 
 const onlyReads = ({ text }: Command): boolean => /^(kubectl|k) (get|describe|logs) /.test(text)
 
@@ -145,7 +146,7 @@ class Check {
       ...saved.map(([, content]) => content),
       ...stored.map((path) => readTextOrNone(this.#workshop, path)),
     ]
-    return [text, ...manifests.flatMap((one) => one.match(/^ {1,4}name: .*/gm) ?? [])].join('\n')
+    return [text, ...[text, ...manifests].flatMap(objectLines)].join('\n')
   }
 
   async #playPage(page: WorkshopPage, parsed: ParsedPage): Promise<void> {
@@ -213,7 +214,11 @@ class Check {
     if (file?.origin === 'template') {
       const finding = { verdict: 'needs-input', gaps: [], conclusion: 'works' } as const
       const place = `${this.#played.page.path}:${line}`
-      this.#ledger.add({ place, text: `cat >${file.name}\n${text}`, finding })
+      this.#ledger.add({
+        place,
+        text: [`cat >${file.name}`, ...objectLines(text)].join('\n'),
+        finding,
+      })
     }
     if (!file || !(file.origin === 'text' || isApplied)) return []
     if (!this.student.isOnNode) await this.student.leaveShell()

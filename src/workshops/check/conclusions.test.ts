@@ -31,6 +31,7 @@ const pages: Record<string, readonly [Conclusion, string]> = {
   'stand-in': ['works-with-differences', commands('kubectl create deploy a --image ann/app:1')],
   dashboard: ['works-with-differences', commands('minikube dashboard')],
   download: ['works-with-differences', commands('curl -O https://kubernetes.io/a.yaml')],
+  installer: ['works-with-differences', commands('brew install helm')],
   tolerated: ['works-with-differences', commands('podman ps || true')],
   refused: [
     'cannot-be-finished',
@@ -46,7 +47,12 @@ const pages: Record<string, readonly [Conclusion, string]> = {
   ],
   unrelated: [
     'look-at-it',
-    commands('ssh ubuntu true', 'kubectl drain ubuntu', 'kubectl uncordon ubuntu'),
+    commands(
+      'ssh ubuntu true',
+      'kubectl drain ubuntu',
+      'kubectl expose deploy gone',
+      'kubectl get pod gone',
+    ),
   ],
   'closed-port': [
     'look-at-it',

@@ -1,11 +1,12 @@
 // Finds the earlier step that would have made the file, object or variable that a failed step lacks.
+import { fullKind, kindsIn, objectName } from '../format/manifests'
 import type { Finding } from './judge'
 
 /** A command, a script or a manifest that the check has come past. */
 export interface EarlierStep {
   /** `FILE` or `FILE:LINE`. */
   readonly place: string
-  /** Its text, with that of the manifests that it applies. */
+  /** Its text, with the `objectLines` of the manifests that it applies. */
   readonly text: string
   readonly finding: Finding
   /** What it lacked itself, and so can't have been meant to make. */
@@ -17,35 +18,29 @@ export interface Cause {
   readonly lacks: string
 }
 
-/** The messages of real programs that name what is missing. */
-const missingNameForms = [
-  // Error from server (NotFound): deployments.apps "web" not found
-  /"([^"\s]+)" not found/,
-  // error: the path "web.yaml" does not exist
-  /"([^"\s]+)" does not exist/,
-  // cat: notes.txt: No such file or directory
-  /([^\s:'"]+)['"]?: [Nn]o such file or directory/,
-  // no matches for kind "Certificate" in version "cert-manager.io/v1"
-  /(?:no matches for kind|doesn't have a resource type|no context exists with the name:) "([^"\s]+)"/,
-  // Error: INSTALLATION FAILED: repo bitnami not found
-  /\brepo (\S+) not found/,
-  // curl: (6) Could not resolve host: web.shop
-  /(?:Could not resolve host: |bad address ')([\w-]+)/,
-]
-const missingName = new RegExp(missingNameForms.map(({ source }) => source).join('|'), 'g')
+/** The messages of real programs that name what is missing. Each has an example. */
+const missingForms = Object.values({
+  'deployments.apps "web" not found': /(?<kind>\w+)[\w.]* "(?<name>[^"\s]+)" not found/,
+  'repo bitnami not found': /\b(?<kind>repo) (?<name>\S+) not found/,
+  'no context exists with the name: "dev"':
+    /no (?<kind>context) exists with the name: "(?<name>\S+)"/,
+  'the path "web.yaml" does not exist': /the path "(?<name>[^"\s]+)" does not exist/,
+  'cat: notes.txt: No such file or directory': /(?<name>[^\s:'"]+)['"]?: [Nn]o such file/,
+})
 
+/** The commands that make something. Without a kind, each makes files. */
+const makerForms: readonly (readonly [form: RegExp, kind?: string])[] = [
+  [/\b(?:kubectl|k) .*?\bcreate (?<kind>[a-z]+) (?<names>.*)/],
+  [/\b(?:kubectl|k) .*?\brun (?<names>.*)/, 'pod'],
+  [/\b(?:kubectl|k) .*?\bexpose (?:.*--name[ =])?(?<names>.*)/, 'service'],
+  [/\b(?:kubectl|k) .*?\bset-context (?<names>.*)/, 'context'],
+  [/\bhelm repo add (?<names>\S+)/, 'repo'],
+  [/\b(?:git clone|helm create|mkdir|touch|tee|vim?|nano|wget|curl .*-\w*O\w*) (?<names>.*)/],
+  [/\b(?:cp|mv|ln) .* (?<names>\S+)\s*$/],
+  [/(?:>| -o| -out| -keyout| --output)[ =]*(?<names>[^\s&].*)/],
+]
 /** Only this much of a line is compared with the forms, which take quadratic time. */
 const lineLengthMax = 500
-/** Each captures the part of a line that names what it makes, and has an example. */
-const makerForms = Object.values({
-  'kubectl create namespace shop':
-    /\b(?:kubectl|k) .*?\b(?:create|run|expose|autoscale|set-context) (.*)/,
-  'helm repo add bitnami URL': /\bhelm .*?\b(?:install|repo add|create) (.*)/,
-  'git clone URL/shop.git': /\b(?:git clone|mkdir|touch|tee|vim?|nano|wget|curl .*-\w*O\w*) (.*)/,
-  'cp a.yaml b.yaml': /\b(?:cp|mv|ln) .* (\S+)\s*$/,
-  'kompose convert -o web.yaml': /(?:>| -o| -out| -keyout| --output)[ =]*([^\s&].*)/,
-  '  name: web': /^ {1,4}name: (.*)/,
-})
 /** `vim web.yaml`, which changes a file that may exist. */
 const editedFile = /^(?:sudo )?(?:vim?|nano|code) +([^\s+-]\S*)/
 
@@ -55,18 +50,16 @@ export function findCause(
   errorOutput: string,
   earlier: readonly EarlierStep[],
 ): Cause | undefined {
-  const names = [...errorOutput.matchAll(missingName)].map((groups) =>
-    groups
-      .slice(1)
-      .join('')
-      .replace(/^.*\/(?=.)/, ''),
-  )
+  const missing = errorOutput
+    .split('\n')
+    .flatMap((line) => missingForms.flatMap((form) => form.exec(line)?.groups ?? []))
+    .map(({ kind = 'file', name = '' }) => ({ kind, name: name.replace(/^.*\/(?=.)/, '') }))
   const variables = [...text.matchAll(/\$\{?([A-Za-z_]\w*)/g)]
     .map(([, name = '']) => name)
     .filter((name) => !assigns(text, name))
   const candidates = [
     ...variables.map((name) => [`$${name}`, (line: string) => assigns(line, name)] as const),
-    ...names.map((name) => [name, (line: string) => makes(line, name)] as const),
+    ...missing.map((one) => [one.name, (line: string) => makes(line, one)] as const),
   ]
   for (const [lacks, isMaker] of candidates) {
     // If a later step has made it, the earlier one explains nothing.
@@ -79,15 +72,25 @@ export function findCause(
 const assigns = (text: string, variable: string): boolean =>
   text.split(/[\s;(]+/).some((word) => word.startsWith(`${variable}=`))
 
-function makes(line: string, name: string): boolean {
-  if (/^\s*#/.test(line)) return false
-  const made = makerForms
-    .map((form) => form.exec(line.slice(0, lineLengthMax))?.[1] ?? '')
-    .join(' ')
-  // A namespace or an input is needed by the line, not made by it.
-  const words = made.replace(/(^|\s)(-n|--namespace|-f|--filename|--from-\S+?|--image)[ =]\S+/g, '')
-  return words.split(/[^\w.-]+/).some((word) => word.replace(/\.git$/, '') === name)
+function makes(line: string, missing: { readonly kind: string; readonly name: string }): boolean {
+  return makerForms.some(([form, defaultKind = 'file']) => {
+    const { kind = defaultKind, names } = form.exec(line.slice(0, lineLengthMax))?.groups ?? {}
+    if (!names || /^\s*#/.test(line) || fullKind(kind) !== fullKind(missing.kind)) return false
+    // A namespace or an input is needed by the line, not made by it.
+    const words = names.replace(
+      /(^|\s)(-n|--namespace|-f|--filename|--from-\S+?|--image)[ =]\S+/g,
+      '',
+    )
+    return words.split(/[^\w.-]+/).some((word) => word.replace(/\.git$/, '') === missing.name)
+  })
 }
+
+/** Returns a line for each object of the manifests in a text, as if `kubectl create` made it. */
+export const objectLines = (text: string): readonly string[] =>
+  text.split(/^---|^(?=apiVersion:)/m).flatMap((document) => {
+    const [[kind], name] = [kindsIn(document), objectName(document)]
+    return kind && name ? `kubectl create ${kind} ${name}` : []
+  })
 
 /** Returns the step in which the student edits a file that `text` uses. Undefined if there is none. */
 function findEdit(text: string, earlier: readonly EarlierStep[]): Cause | undefined {

@@ -26,9 +26,12 @@ export interface JudgeOptions {
   readonly skippedUrls: ReadonlySet<string>
 }
 
+/** Pages offer these for other computers. If what they install is missing, its own call is refused. */
+const otherInstaller = /^(brew|choco|scoop|snap|winget)$/
+
 /** A refusal of something that a later step may need. */
-export const isObstacle = ({ handling, isDisplayOnly }: Gap): boolean =>
-  handling === 'refused' && !isDisplayOnly
+export const isObstacle = ({ handling, name, isDisplayOnly }: Gap): boolean =>
+  handling === 'refused' && !isDisplayOnly && !otherInstaller.test(name)
 
 export function judge(outcome: TypedOutcome, { command, skippedUrls }: JudgeOptions): Finding {
   const { code, output, gaps, action, opensEditor, question } = outcome
@@ -51,18 +54,19 @@ export function judge(outcome: TypedOutcome, { command, skippedUrls }: JudgeOpti
   )
   const obstacle = decisive.findLast(isObstacle)
   if (obstacle) return finding('not-simulated', obstacle.notice, 'cannot-be-finished')
-  if (download) {
-    // The rest of a script that stopped at a download wasn't played.
-    const conclusion = hasFailed && !command ? 'look-at-it' : undefined
-    return finding('needs-download', download.notice, conclusion)
-  }
+  // What a script does after a lost download or package is unknown, even if it exits with 0.
+  const unknown = !command && gaps.some(isLostInstallation) ? 'look-at-it' : undefined
+  if (download) return finding('needs-download', download.notice, unknown)
   if (hasFailed && decisive.length === 0)
     return finding('failed', excerptOf(output) || `It exited with ${code}.`, 'look-at-it')
   const missing = refusals[0] ?? gaps.find(isIgnoredArgument)
-  if (missing) return finding('not-simulated', missing.notice)
+  if (missing) return finding('not-simulated', missing.notice, unknown)
   if (question) return finding('needs-input', `It asks "${question}"`)
   return finding('ok', code === undefined ? 'It keeps running.' : answer)
 }
+
+const isLostInstallation = ({ handling, kind }: Gap): boolean =>
+  handling === 'refused' && (kind === 'download' || kind === 'package')
 
 const isIgnoredArgument = ({ handling, kind, pod }: GapEntry): boolean =>
   handling === 'ignored' && (kind === 'option' || kind === 'operand') && pod === undefined
@@ -102,6 +106,10 @@ export function judgeCheck(result: CheckResult, hasSolution: boolean): Finding {
   const { verdict, detail, outcome } = result
   const { gaps = [], code = 0, output = '', action } = outcome ?? {}
   const conclusion = gaps.length > 0 ? 'works-with-differences' : 'works'
+  if (verdict === 'passed' && !hasSolution) {
+    const detail = 'The step has no solution to play, and its check passes without any work.'
+    return { verdict: 'ok', detail, gaps, action, conclusion: 'look-at-it' }
+  }
   if (verdict === 'passed') return { verdict: 'ok', gaps, action, conclusion }
   if (verdict === 'not-simulated') {
     const isRefused = gaps.some((gap) => isObstacle(gap) && gap.kind !== 'download')
@@ -111,7 +119,7 @@ export function judgeCheck(result: CheckResult, hasSolution: boolean): Finding {
   const unsolved = 'The step has no solution to play, so solve it and press Check yourself.'
   return {
     verdict,
-    detail: hasSolution ? detail || undefined : unsolved,
+    detail: [detail, !hasSolution && unsolved].filter(Boolean).join('\n') || undefined,
     gaps,
     action,
     conclusion: 'look-at-it',

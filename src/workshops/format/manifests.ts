@@ -38,6 +38,12 @@ resourcequota,quota role rolebinding secret service,svc serviceaccount,sa statef
 /** The ending of `pods` and `ingresses`, but not of `ingress` or `sts`. */
 const plural = /(?<=ss)es$|(?<=\w\w[^s])s$/
 
+/** Returns `service` for `svc` and `services`. */
+export function fullKind(word: string): string {
+  const singular = word.toLowerCase().replace(/ies$/, 'y').replace(plural, '')
+  return kindsByWord.get(singular) ?? singular
+}
+
 /** Whether a file's name has the manifest's kind or name, another kind, or neither. */
 export function compareName(file: string, text: string): 'same' | 'other' | 'unknown' {
   const stem = baseName(file)

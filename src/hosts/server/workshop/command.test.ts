@@ -126,6 +126,18 @@ it("lists all of a setup script's gaps, and exits with 1 if it fails for another
   expect(commands[1]).toMatchObject({ mayFollowFrom: 'a.sh', lacks: 'shop' })
 })
 
+it("doesn't say that a page works after a script's lost download, or if nothing was solved", async () => {
+  const steps = [{ verify: 'b.sh' }, { background: 'a.sh' }, { text: 'a.md' }]
+  const folder = write({
+    'index.json': index({ steps }),
+    'a.sh': 'kubectl apply -f https://kubernetes.io/a.yaml; echo done',
+    'b.sh': 'true',
+    'a.md': page('kubectl get pods'),
+  })
+  const { pages }: WorkshopReport = JSON.parse((await check(folder, '.', '--json')).stdout)
+  expect(pages.map(({ conclusion }) => conclusion)).toEqual(steps.map(() => 'look-at-it'))
+})
+
 describe('a scenario', () => {
   const download = 'curl -f https://raw.githubusercontent.com/ann/other/main/a'
   const checks = [

@@ -70,7 +70,11 @@ async function findWorkshops(given: string): Promise<readonly (() => Workshop)[]
       .catch((error) => (root ? Promise.reject(error) : source))
     const page = path.relative(root ?? path.dirname(given), given).replaceAll(path.sep, '/')
     const files = new Map([...folder.files, [page, source.files.get(path.basename(given))!]])
-    return [() => readWorkshop({ ...folder, files }, undefined, page)]
+    const warnings = [
+      ...folder.warnings,
+      `${page} is played alone, ${root ? '' : 'with only the files of its folder and '}without what earlier pages create.`,
+    ]
+    return [() => readWorkshop({ ...folder, files, warnings }, undefined, page)]
   }
   const scenarios = findScenarios(source)
   return (scenarios.length > 0 ? scenarios : [undefined]).map(
