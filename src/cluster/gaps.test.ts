@@ -76,3 +76,41 @@ describe('the gaps of a line', () => {
     )
   })
 })
+
+describe('a cluster with a pod that has no token', () => {
+  function play() {
+    const c = scenario({ masters: 1, workers: 1, seed: 3 })
+    const { type } = workstationAt(c)
+    c.boot()
+    type(
+      `kubectl run p --image nginx --overrides '{"spec":{"automountServiceAccountToken":false}}'`,
+    )
+    type('kubectl wait pod/p --for condition=Ready')
+    for (let count = 0; count < 2; count++) type('tac -b /etc/hosts &>/dev/null')
+    type('kubectl exec p -- sh -c "cat -X 2>/dev/null"')
+    return { type, gaps: c.sim.causes.gaps }
+  }
+  let first: ReturnType<typeof play>
+  beforeAll(() => {
+    first = play()
+  })
+
+  it('K32: records the same entries in a second run, and prints them with their places', () => {
+    expect(play().gaps.since()).toEqual(first.gaps.since())
+    expect(first.type('lab gaps').stdout).toMatch(
+      /^Ignored option -b: .* \[outside, 2 times\]\nRefused option -X: .* \[pod default\/p\]\n$/,
+    )
+  })
+
+  it("has no token's directory in that pod, whose apt reads a piped answer", () => {
+    expect(first.type('kubectl exec p -- ls /var/run/secrets').stderr).toContain('No such file')
+    const install = 'apt-get update; echo y | apt-get install dnsutils'
+    expect(first.type(`kubectl exec p -- sh -c '${install}'`).exitCode).toBe(0)
+  })
+
+  it("has the package repository's key without a download, as a guess", () => {
+    const url = 'https://pkgs.k8s.io/core:/stable:/v1.36/deb/Release.key'
+    expect(first.type(`curl -fs ${url}`).stdout).toContain('BEGIN PGP')
+    expect(first.gaps.since().at(-1)).toMatchObject({ handling: 'guessed', name: url })
+  })
+})

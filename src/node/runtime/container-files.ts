@@ -10,6 +10,7 @@ import type { Computer } from '../../userland/shell/process'
 import { systemMounts } from '../../userland/shell/system-files'
 import { configVolumeDirectory } from './config-volume-directory'
 import type { ConfigVolumeFiles, ContainerConfig, Mount as GivenMount } from './cri'
+import { tokenDirectory } from './mount-points'
 import type { MemoryCgroup } from './resources/memory-cgroup'
 import type { SandboxFiles } from './sandbox-files'
 
@@ -42,19 +43,15 @@ export interface FilesSource {
 
 const disk = '/dev/sda1'
 /** The directories that are mount points in every container. */
-const mountPointDirectories = [
-  '/proc',
-  '/dev',
-  '/sys',
-  '/var/run/secrets/kubernetes.io/serviceaccount',
-]
+const mountPointDirectories = ['/proc', '/dev', '/sys']
 const mountPointFiles = ['/etc/hosts', '/etc/hostname', '/etc/resolv.conf']
 
-/** The image's file tree, with the mount points that every container has. */
-function preparedImage(image: Directory): Directory {
+/** The image's file tree, with the mount points that every container has, and that of its token. */
+function preparedImage(image: Directory, { mounts }: FilesSource['config']): Directory {
   const tree = new FileTree(image)
   const files = new FileSystem([{ at: '', tree }], () => 0).for(root)
   for (const path of mountPointDirectories) makePath(files, path)
+  if (mounts?.some(({ path }) => path === tokenDirectory)) makePath(files, tokenDirectory)
   for (const path of mountPointFiles) makePath(files, path, true)
   return tree.root
 }
@@ -65,7 +62,7 @@ function preparedImage(image: Directory): Directory {
  */
 export function containerFiles(source: FilesSource): FileSystem {
   const { config, computer } = source
-  const tree = new FileTree(preparedImage(source.image())).chargeTo(source.layerSpace)
+  const tree = new FileTree(preparedImage(source.image(), config)).chargeTo(source.layerSpace)
   const rootMount = { at: '', tree, source: 'overlay' }
   const system = new FileSystem([rootMount], () => computer.now())
   const files = system.for(root)

@@ -4,7 +4,7 @@ import { root } from '../../userland/files/user'
 import type { Image } from '../../userland/images/image'
 import type { ContainerStatus } from './cri'
 
-const tokenDirectory = '/var/run/secrets/kubernetes.io/serviceaccount'
+export const tokenDirectory = '/var/run/secrets/kubernetes.io/serviceaccount'
 
 /**
  * Returns runc's error message if a config volume puts a directory on a file of the image, or a
