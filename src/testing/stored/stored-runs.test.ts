@@ -277,3 +277,13 @@ it("restores kind's name, port mapping, images and files, and the open browser",
     session.close()
   }
 })
+
+it("restores Killercoda's network device and pod addresses", async () => {
+  const run = parse(fs.readFileSync(path.join(testdata, 'run-killercoda.json'), 'utf8'))
+  const session = await restore(run, { ...run.spec, seed: 7 })
+  expect(await problemsOf(session)).toEqual([])
+  expect(await new User(session).output('ip -br addr; kubectl get pod web -o wide')).toMatch(
+    /enp1s0.*192\.168\.128\./s,
+  )
+  session.close()
+})
