@@ -548,15 +548,10 @@ export class Cluster {
     if (request.kind === 'gaps') return inspectGaps(this.sim.causes.gaps, request)
     if (request.kind === 'carryOver') return this.laptop.carryOver()
     if (request.kind === 'files') return this.laptop.homeFiles()
-    if (
-      request.kind === 'charts' ||
-      request.kind === 'fileText' ||
-      request.kind === 'appManifests'
-    ) {
-      return this.#machineDeps.extras().inspectChartFiles(this.homeDirectory, request)
-    }
     if (request.kind === 'userObjects') return this.actions.userObjects()
     const { extras, requestLog } = this.#machineDeps
+    if (request.kind === 'charts' || request.kind === 'fileText' || request.kind === 'appManifests')
+      return extras().inspectChartFiles(this.homeDirectory, request)
     if (request.kind === 'recording') {
       const manifests = extras().exportManifests(this.actions.userObjects().objects)
       return { ...request, manifests, commands: this.actions.terminalCommands }

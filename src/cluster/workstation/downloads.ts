@@ -63,7 +63,7 @@ export class Downloads {
   }
 }
 
-/** Records a gap for the running line if the download fails, unless a real computer couldn't resolve its host either. */
+/** Records a gap for the running line if the download fails, unless its host doesn't exist. */
 export function recordFailure(
   env: ProcessEnv,
   url: string,

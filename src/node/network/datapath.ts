@@ -52,9 +52,7 @@ export const datapathServiceName = machineHttpName
 
 /** The connect timeout of the lab's requests. */
 const connectTimeout: Micros = seconds(5)
-/**
- * The longest time to wait for a response. After this much silence, TCP would drop the connection.
- */
+/** The longest wait for a response. After this much silence, TCP would drop the connection. */
 const responseTimeoutMax: Micros = minutes(15)
 const serveTime: Micros = millis(1)
 

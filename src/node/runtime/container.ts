@@ -68,9 +68,7 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
   #state: State
   /** The wall-clock time at which the container started. */
   startedAt: Micros = 0
-  /**
-   * The container's start time on the monotonic clock. `startedAt` is the wall-clock equivalent.
-   */
+  /** The container's start time on the monotonic clock. `startedAt` is the wall-clock equivalent. */
   #startedAtMonotonic: Micros = 0
   #startupProfile: StartupProfile | undefined
   /**

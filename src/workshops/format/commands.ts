@@ -18,7 +18,7 @@ const assignment = /^[A-Za-z_]\w*=/
 const outputShapes = Object.values({
   'mysql   ClusterIP   1m': /^[^#"'|]*\S {3,}[^\s#\\-][^#"']*\S {2,}[^\s#\\-]/,
   'vault  Running': /^[\w-]+ {2,}[A-Z\d<]/,
-  'kubeadm version: 1.36': /^[\w-]+ ([\w-]+: |=|: (?!;)|\| +\d)/,
+  'kubeadm version: v1': /^[\w-]+ ([\w-]+: |=|: (?!;)|\| +\d)/,
   'http {': /^\w+ (\w+ struct )?\{( |$)/,
   'mysql> select 1;': /^(?!cat)\w+> /,
   'if ($a -eq 1) {': /^(if|for|while) \(\$/,

@@ -11,7 +11,7 @@ export const isManifest = (text: string): boolean =>
 const blanks = Object.values({
   'image:': /^( *)(?:apiVersion|kind|name|image): *(?:#.*)?\n(?!\1[ -])/m,
   '- name:': /^( *)- (?:name|image): *(?:#.*)?\n(?!\1 {3})/m,
-  'replicas: ???': /^[ -]*[\w.-]+: +(_{3,}|\?+|\.{3}|TODO|FIXME|FILL\w*) *(#.*)?$/m,
+  'replicas: ???': /^[ -]*[\w.-]+: +(_{3,}|\?+|\.{3}|TO ?DO|FIX ?ME|FILL\w*) *(#.*)?$/m,
 })
 
 /** Whether the student has to complete a manifest. */

@@ -177,7 +177,7 @@ function RunButton({
   )
 }
 
-/** What the command needs or has reached that isn't simulated, the names that fit, and the choice while it waits for a busy terminal. */
+/** The command's gaps, the names that fit, and the choice while it waits for a busy terminal. */
 function CommandNotes({ command }: { readonly command: Command }) {
   const foreseen = readingStore.use(({ gaps }) => gaps.get(command))
   const reached = useOutcome(command, firstLine(command.text))?.gaps ?? []

@@ -251,9 +251,10 @@ it.each([
   const c = newComputer()
   const gaps: string[] = []
   c.computer.network.resolve = () => Future.resolved({ ok: false, fault })
-  c.computer.recordGap = ({ handling, name, notice }) => {
-    gaps.push(`${handling} ${name}`)
-    return notice
+  const { recordGap } = c.computer
+  c.computer.recordGap = (gap) => {
+    gaps.push(`${gap.handling} ${gap.name}`)
+    return recordGap(gap)
   }
   c.run(line.split(' '))
   expect(gaps).toEqual(expected)
