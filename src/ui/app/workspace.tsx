@@ -8,6 +8,7 @@ import { readSetting } from '../base/saved-data'
 import { small } from '../base/window-width'
 import { shellStore } from '../commands/shell/shell-state'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
+import { useScheduled } from '../session/engine/load-schedule'
 import { usePage, useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
@@ -32,9 +33,6 @@ const WorkshopPanel = lazyComponent(() => import('../lessons/workshop/workshop-p
 const TerminalPanel = lazyComponent(() => import('../terminal/terminal-panel'))
 const BrowserPanel = lazyComponent(() => import('../browser/browser-panel'))
 
-/** The delay before Details is preloaded, which lets the editor load first. */
-const preloadAfterMs = 1_000
-
 export const preloadLessonPanels = (isWorkshop: boolean) =>
   Promise.all([EditorTabs.preload(), (isWorkshop ? WorkshopPanel : LessonPanel).preload()])
 
@@ -45,12 +43,9 @@ export function Workspace() {
   useEffect(() => {
     viewStore(page).setState({ editorOpen: !isSmall && readSetting('editorOpen') })
   }, [isSmall])
-  const isEngineLoaded = useIsEngineLoaded()
-  useEffect(() => {
-    if (!isEngineLoaded) return
-    const timer = setTimeout(() => Inspector.preload(), preloadAfterMs)
-    return () => clearTimeout(timer)
-  }, [isEngineLoaded])
+  // This starts the schedule, whichever view is shown.
+  useIsEngineLoaded()
+  useScheduled('details', Inspector)
 
   const [main, height] = useHeight()
   const [stageHead, stageHeadHeight] = useHeight()
