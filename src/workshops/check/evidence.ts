@@ -52,7 +52,8 @@ export function findCause(
 ): Cause | undefined {
   const missing = errorOutput
     .split('\n')
-    .flatMap((line) => missingForms.flatMap((form) => form.exec(line)?.groups ?? []))
+    .flatMap((line) => missingForms.map((form) => form.exec(line)?.groups))
+    .filter((groups) => groups !== undefined)
     .map(({ kind = 'file', name = '' }) => ({ kind, name: name.replace(/^.*\/(?=.)/, '') }))
   const variables = [...text.matchAll(/\$\{?([A-Za-z_]\w*)/g)]
     .map(([, name = '']) => name)
