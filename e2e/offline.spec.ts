@@ -68,8 +68,32 @@ async function makeNextVersion(directory: string): Promise<void> {
   }
 }
 
-test('after the first visit the page works offline', async ({ page, context }) => {
-  const playground = await visit(page, small)
+test('after the first visit the page works offline', async ({ page, context, site }) => {
+  const playground = new Playground(page)
+  await test.step('a reload continues an interrupted download, and the page says when it is done', async () => {
+    const files = pageFiles(dist)
+    const requested: string[] = []
+    // The manual comes after the page's own files, and its search data last.
+    site.setHandler((request, response) =>
+      request.url === '/docs/search.json'
+        ? void response.writeHead(503).end(() => requested.push(''))
+        : files(request, response),
+    )
+    await playground.open('/', small)
+    await expect.poll(() => requested.length).toBe(1)
+    const isInstalling = async () =>
+      Boolean((await navigator.serviceWorker.getRegistration())?.installing)
+    await expect.poll(() => page.evaluate(isInstalling)).toBe(false)
+    site.setHandler((request, response) => {
+      requested.push(request.url ?? '')
+      files(request, response)
+    })
+    await page.reload()
+    await expect(page.getByText('Kubarium is ready for offline use.')).toBeVisible()
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null)
+    expect(requested).toContain('/docs/search.json')
+    expect(requested).not.toContain('/docs/use/playground.html')
+  })
   await context.setOffline(true)
   await page.reload()
   await playground.expectBooted(3)
@@ -85,6 +109,9 @@ test('after the first visit the page works offline', async ({ page, context }) =
   expect(await broken).toEqual([])
   await page.goto('/#lesson=cluster')
   await expect(page.getByTestId('lesson')).toHaveAttribute('data-id', 'cluster')
+  await page.goto('/docs/index.html')
+  await page.locator('a[href$="use/stage.html"]').first().click()
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(/stage/i)
 })
 
 test('two versions on one origin each keep their own files', async ({ context, site }) => {

@@ -28,6 +28,9 @@ const manualPages: Plugin = {
     for (const [url, picture] of pictures) emit(url, picture)
     const searched = pages.slice(1).filter(({ url }) => !url.startsWith('src/'))
     emit('search.json', JSON.stringify(searched.flatMap(searchEntriesOf)))
+    // The service worker caches these.
+    const emitted = [...pages.map(({ url }) => url), ...pictures.keys(), 'search.json']
+    emit('files.json', JSON.stringify([...new Set([...Object.keys(bundle), ...emitted])]))
   },
 }
 

@@ -1,7 +1,6 @@
 import { Suspense, useEffect } from 'react'
 import { lazyComponent } from '../base/loading/lazy-component'
 import { servedWorkshops } from '../lessons/workshop/served'
-import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { openKubectlBridge } from '../session/engine/kubectl-bridge'
 import { usePage, useSession } from '../session/owners/contexts'
 import { dialogStore, HOMEWORK_DIALOGS } from '../session/view/ui-state'
@@ -22,11 +21,7 @@ export function RunOverlays() {
   const dialog = dialogStore.use((state) => state.dialog)
   const session = useSession()
   useEffect(() => openKubectlBridge(session), [session])
-  const isEngineLoaded = useIsEngineLoaded()
-  useEffect(
-    () => (isEngineLoaded ? whenUp(session, () => registerServiceWorker(page)) : undefined),
-    [session, isEngineLoaded],
-  )
+  useEffect(() => whenUp(session, () => registerServiceWorker(page)), [session])
   useLessonLinks()
   return (
     <>

@@ -14,6 +14,7 @@ import { type ThemeChoice, themeChoiceStore } from '../session/view/theme-choice
 import { notify, openDialog } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
 import { AllowedSitesList } from './downloads/allowed-sites-list'
+import { offlineStore } from './offline/versions'
 
 const THEMES = [
   { id: 'system', word: 'Same as system', icon: Monitor },
@@ -41,11 +42,18 @@ const SWITCHES = [
   },
 ] as const
 
+const OFFLINE_TEXTS = {
+  absent: "This page isn't stored for offline use.",
+  storing: 'Storing the page for offline use, whenever you pause…',
+  ready: 'Ready for offline use.',
+}
+
 /** The Settings dialog: theme, view options, and clearing the data saved in this browser. */
 export function SettingsDialog() {
   const page = usePage()
   const view = viewStore.use()
   const { theme, choose } = themeChoiceStore.use()
+  const offline = offlineStore.use(({ state }) => state)
   const [clearCount, setClearCount] = useState(0)
   return (
     <DialogFrame title="Settings" onClose={() => openDialog(page, undefined)}>
@@ -86,6 +94,9 @@ export function SettingsDialog() {
         </div>
         <AllowedSitesList key={clearCount} />
         <ClearSavedData onCleared={() => setClearCount(clearCount + 1)} />
+        <p className="text-[13px] text-muted" role="status" data-testid="offline">
+          {OFFLINE_TEXTS[offline]}
+        </p>
         <p className="text-[13px] text-muted" data-testid="version">
           Kubarium {formatBuild(THIS_BUILD)}
         </p>

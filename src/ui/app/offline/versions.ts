@@ -1,18 +1,21 @@
 // Registers the service worker and detects new versions of the page.
 import { isServedByAttach } from '../../base/modes/attach-mode'
 import { packagedLesson } from '../../base/modes/scorm-mode'
+import { loadScheduleOf } from '../../session/engine/load-schedule'
 import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'
+import { presenterStore } from '../../session/view/presenter-mode'
+import { noticeStore, notify } from '../../session/view/ui-state'
 
 const HOUR_MS = 3_600_000
-/**
- * The delay before the service worker is registered, so that precaching does not slow down the
- * first page load. The editor is still loading at that point.
- */
-const REGISTER_DELAY_MS = 3000
 
 /** Whether the browser has cached a complete version other than the running one. */
 export const newVersionStore = pageStore<{ readonly isReady: boolean }>(() => ({ isReady: false }))
+
+/** `absent` if this page has no service worker, as over plain HTTP, or its installation has failed. */
+export const offlineStore = pageStore<{ readonly state: 'absent' | 'storing' | 'ready' }>(() => ({
+  state: 'absent',
+}))
 
 let isRegistered = false
 
@@ -27,12 +30,41 @@ export function registerServiceWorker(page: Page): void {
   // A learning platform controls who may load a package's files.
   if (packagedLesson()) return
   isRegistered = true
-  const register = () =>
-    navigator.serviceWorker
-      .register('./offline.js')
-      .then((registration) => watchForUpdates(page, registration))
-  // If registration fails, the page only loses offline support.
-  setTimeout(() => register().catch(() => {}), REGISTER_DELAY_MS)
+  const register = () => navigator.serviceWorker.register('./offline.js')
+  loadScheduleOf(page)
+    .add('offline', register)
+    .then((registration) =>
+      Promise.all([followInstallation(page, registration), watchForUpdates(page, registration)]),
+    )
+    // If registration fails, the page only loses offline support.
+    .catch(() => {})
+}
+
+/** Reports when the first version is stored. If that fails, the next visit continues it. */
+async function followInstallation(
+  page: Page,
+  registration: ServiceWorkerRegistration,
+): Promise<void> {
+  const isFirst = !registration.active
+  const publish = (state: 'absent' | 'storing' | 'ready') => offlineStore(page).setState({ state })
+  publish(isFirst ? 'storing' : 'ready')
+  await paceInstallation(page, registration)
+  registration.addEventListener('updatefound', () => void paceInstallation(page, registration))
+  if (!isFirst) return
+  if (!registration.active && !registration.waiting) return publish('absent')
+  publish('ready')
+  if (!presenterStore(page).getState().on && !noticeStore(page).getState().notice)
+    notify(page, 'Kubarium is ready for offline use.')
+}
+
+/** Lets the installing worker store a few files at each of its turns in the page's schedule. */
+async function paceInstallation(
+  page: Page,
+  registration: ServiceWorkerRegistration,
+): Promise<void> {
+  const waitForTurn = () => loadScheduleOf(page).add('offline', async () => {})
+  while (registration.installing)
+    await navigator.locks.request(`offline ${registration.scope}`, waitForTurn)
 }
 
 /**
