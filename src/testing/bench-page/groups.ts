@@ -5,6 +5,7 @@ import { gzipSync } from 'node:zlib'
 import type { Browser, Page } from '@playwright/test'
 import type { Measurement } from '../bench/measurement'
 import { startChurn } from './churn'
+import { classLink } from './class-link'
 import { type CpuTime, longestTaskCpuTime } from './cpu-time'
 import { bytes, slowVisit } from './first-visit'
 import { type FrameTimes, moveView } from './frames'
@@ -35,6 +36,7 @@ export const groups: {
   back,
   'lesson-link': lessonLink,
   'workshop-link': workshopLink,
+  'class-link': classLink,
 }
 
 function measurement(name: string, value: number, unit: string): Measurement {
