@@ -15,9 +15,7 @@ const textTypes: { readonly [extension: string]: string } = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.json': 'application/json; charset=utf-8',
-  '.txt': 'text/plain; charset=utf-8',
 }
-const cacheBytesMax = 32_000_000
 
 /** Resolves to false, and has sent nothing, if the caller must send the plain file or an error. */
 type Sender = (request: IncomingMessage, response: ServerResponse, file: string) => Promise<boolean>
@@ -27,9 +25,9 @@ export function gzipSender(
   cacheControlOf: (file: string) => string,
   rewrite: (content: Buffer) => Buffer | string = (content) => content,
 ): Sender {
-  // By path, size and time of change. Concurrent requests share one compression, off the event loop.
+  // At most 32 MB, by path, size and time of change. A class shares one compression, off the event loop.
   const gzipCache = new LRUCache<string, { body: Buffer; etag: string }, string>({
-    maxSize: cacheBytesMax,
+    maxSize: 32_000_000,
     sizeCalculation: ({ body }) => body.buffer.byteLength,
     ignoreFetchAbort: true,
     async fetchMethod(_key, _stale, { context: file }) {
@@ -49,13 +47,9 @@ export function gzipSender(
     if (!gzipped) return false
     const { body, etag } = gzipped
     const caching = { etag, vary: 'accept-encoding', 'cache-control': cacheControlOf(file) }
-    const content = {
-      'content-type': type,
-      'content-encoding': 'gzip',
-      'content-length': body.length,
-    }
+    const content = { 'content-encoding': 'gzip', 'content-length': body.length }
     if (headers['if-none-match']?.includes(etag)) response.writeHead(304, caching).end()
-    else response.writeHead(200, { ...caching, ...content }).end(body)
+    else response.writeHead(200, { ...caching, ...content, 'content-type': type }).end(body)
     return true
   }
 }
