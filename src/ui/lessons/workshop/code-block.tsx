@@ -182,7 +182,9 @@ function CommandNotes({ command }: { readonly command: Command }) {
   const foreseen = readingStore.use(({ gaps }) => gaps.get(command))
   const reached = useOutcome(command, firstLine(command.text))?.gaps ?? []
   // A stand-in has its own warning.
-  const notices = reached.filter(({ kind }) => kind !== 'image').map(({ notice }) => notice)
+  const notices = reached
+    .filter(({ kind }) => kind !== 'image')
+    .map(({ notice }) => notice.replace(/\.?$/, '.'))
   const gap = foreseen ?? [...new Set(notices)].slice(0, shownGapsMax).join('\n')
   const choose = typingStore.use((state) =>
     state.queued[0] === command ? state.choose : undefined,
