@@ -360,13 +360,33 @@ test('Apply works before Monaco has loaded, and the first hover loads the descri
 }) => {
   const editor = new Editor(page)
   const applied = editor.messages.filter({ hasText: 'created' }).first()
-  await page.route(/assets\/monaco-.*\.js/, async (route) => {
-    await applied.waitFor()
-    await route.continue()
+  const area = page.locator('.plain-editor')
+  let releaseMonaco = () => {}
+  const isReleased = new Promise<void>((resolve) => {
+    releaseMonaco = resolve
   })
+  await page.route(/assets\/monaco-.*\.js/, (route) => isReleased.then(() => route.continue()))
   await editor.open('/', small)
   await page.getByTestId('apply').click()
   await expect(applied).toBeVisible()
+
+  await test.step("Monaco takes over the textarea's errors, selection and undo", async () => {
+    const first = await area.inputValue()
+    await area.fill(first.replace('containerPort: 80', 'containerPort: 800000'))
+    await page.getByTestId('apply').click()
+    const refused = editor.messages.filter({ hasText: 'containerPort' }).first()
+    await refused.getByRole('button', { name: /^line/ }).click()
+    await expect(area).toBeFocused()
+    await page.screenshot({ path: '/tmp/ed-plain.png' })
+    releaseMonaco()
+    await expect(page.locator('.monaco-editor.focused .squiggly-error')).toBeVisible()
+    await expect(page.locator('.monaco-editor .selected-text').first()).toBeVisible()
+    await page.screenshot({ path: '/tmp/ed-monaco.png' })
+    await page.keyboard.press('ControlOrMeta+Z')
+    await expect(editor.text).not.toContainText('800000')
+    await page.keyboard.press('ControlOrMeta+Home')
+  })
+
   await editor.text.getByText('replicas', { exact: true }).hover()
   await expect(page.getByText('Number of desired pods')).toBeVisible()
 })

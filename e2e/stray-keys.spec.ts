@@ -70,14 +70,21 @@ test('a manifest typed outside of the editor changes nothing, and a click focuse
     await expect(lesson).toHaveAttribute('data-step', '1')
   })
 
-  await test.step('the text typed while Monaco loads is kept', async () => {
+  await test.step('typing during the change to Monaco loses no key', async () => {
     await editor.click()
     await expect(editor.getByRole('textbox')).toBeFocused()
-    await page.keyboard.type('# my first')
+    let typed = '# my first '
+    await page.keyboard.type(`${typed}pod`)
+    for (const _ of 'pod') await page.keyboard.press('ArrowLeft')
     await expect(editor).toHaveAttribute('data-state', 'loading')
     releaseMonaco()
+    for (let keysAfter = 0; keysAfter < 5; ) {
+      const key = String(typed.length % 10)
+      await page.keyboard.press(key)
+      typed += key
+      if ((await editor.getAttribute('data-state')) === 'ready') keysAfter += 1
+    }
     await expect(editor.locator('.monaco-editor.focused')).toBeVisible()
-    await page.keyboard.type(' pod')
-    await expect(editor.locator('.view-lines')).toHaveText('# my first pod')
+    await expect(editor.locator('.view-lines')).toHaveText(`${typed}pod`)
   })
 })

@@ -5,7 +5,7 @@ import type { Example } from './examples/example'
 import { type EditorAction, editorRequestsStore } from './requests'
 import { findTab, TABS_MAX, tabsStore } from './tabs/tabs'
 
-/** Opens the editor panel and queues an action, which runs as soon as the editor has loaded. */
+/** Opens the editor panel and queues an action, which runs as soon as the editor can start it. */
 export function requestEditorAction(page: Page, action: EditorAction): void {
   showManifest(page)
   editorRequestsStore(page).getState().enqueue(action)

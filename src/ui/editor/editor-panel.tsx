@@ -4,11 +4,13 @@ import { lazyComponent } from '../base/loading/lazy-component'
 import { kubectl } from '../commands/kubectl'
 import { useCapability } from '../session/capabilities'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
+import { loadScheduleOf, useScheduled } from '../session/engine/load-schedule'
 import { usePage, useSession } from '../session/owners/contexts'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { useHasWorkshop } from '../session/teaching/open-workshop'
 import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
 import { panelOrderStore, scriptTabStore } from '../session/view/panel-order'
+import { uiStore } from '../session/view/ui-state'
 import { editorLinkOf } from '../session/work/editor-link'
 import { useHasRemedies } from '../session/work/has-remedies'
 import { awaitedIn, awaitedStore, saveAwaited } from './awaited/awaited'
@@ -67,7 +69,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   const hasCharts = chartsStore.use(({ charts = [] }) => charts.length > 0)
   const { galleryOpen, setGallery, request, enqueue, take } = editorRequestsStore.use()
   const { selected, updateSelection } = useSelection(editor)
-  useNotes(editor, runs.client)
+  useNotes(runs.client)
   const session = useSession()
   const { cursorLine } = editorLinkOf(session)
   const [isReady, setIsReady] = useState(false)
@@ -77,9 +79,11 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   // Wait for the next frame, because the editor may still be behind another tab.
   const focusText = (line?: number) =>
     requestAnimationFrame(() => editor.current && focusLine(editor.current, line))
+  const isEngineLoaded = useIsEngineLoaded()
   const handleRequest = () => {
-    if (!editor.current) return
-    const action = take()
+    const { request: action } = editorRequestsStore(page).getState()
+    const canStart = action === 'focus' || (action === 'format' ? isReady : isEngineLoaded)
+    if (!editor.current || !canStart || !take()) return
     if (action === 'format') runs.format()
     else if (action === 'focus') focusText(awaitedIn(page, active)?.line)
     else if (action === 'apply' && awaited) saveAwaited(page, awaited.tab)
@@ -87,13 +91,26 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
     else if (action) runs.start(action)
   }
   useEffect(() => editorRequestsStore(page).subscribe(handleRequest))
-  // The first example has no errors to mark, so its Apply doesn't wait for Monaco's download.
-  const isFirstExample = tabsStore.use((state) => isFirstText(activeTab(state).text))
-  const isLinked = useIsLinked(isInFront, isFirstExample)
-  const appliesEarly = useIsEngineLoaded() && isFirstExample && !isReady && !awaited
   useEffect(() => {
-    if (appliesEarly && request === 'apply' && take()) runs.start('apply')
+    // Keys that the user types before the next frame must reach the editor too.
+    if (request === 'focus') editor.current?.focus()
+    handleRequest()
   })
+  const needsMonaco = request === 'format' || (isInFront && (isController || chart !== undefined))
+  useEffect(() => {
+    if (needsMonaco) loadScheduleOf(page).hurry('editor')
+  }, [needsMonaco])
+  // What an early Apply needs loads beside the engine: the parser, and the demo's removal.
+  const awaitsEngine = request === 'apply' && !isEngineLoaded
+  useEffect(() => {
+    if (!awaitsEngine) return
+    void runs.client.parse('')
+    void editorLinkOf(session).makeRoom.get()?.([])
+  }, [awaitsEngine, runs.client, session])
+  const busy = runs.busy ?? queuedAsBusy(request)
+  const isFirstExample = tabsStore.use((state) => isFirstText(activeTab(state).text))
+  const hasGraphLink = useHasGraphLink({ isFirstExample, isReady, isBusy: busy !== undefined })
+  const isLinked = useIsLinked(isInFront) && hasGraphLink
 
   const goTo = async (range: FileRange) => {
     if (!range.file) return editor.current?.goTo(range)
@@ -144,18 +161,13 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
             updateSelection()
             if (cursorLine.get() !== undefined) publishCursor()
           }}
-          onReady={() => {
-            setIsReady(true)
-            // Keys that the user types before the next frame must reach the editor too.
-            if (request === 'focus') editor.current?.focus()
-            handleRequest()
-          }}
+          onReady={() => setIsReady(true)}
           onChecked={setChecked}
         />
       </div>
       <Suspense>
-        {isReady && isLinked && !isController && (
-          <GraphLink isFirstExample={isFirstExample} editor={editor} isInFront={isInFront} />
+        {isLinked && !isController && (
+          <GraphLink isFirstExample={isFirstExample} hasNotes={isReady} isInFront={isInFront} />
         )}
       </Suspense>
       <MessageList
@@ -174,7 +186,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
       {awaited && <AwaitedFooter {...awaited} />}
       {!awaited && !chart && (
         <EditorFooter
-          busy={runs.busy ?? queuedAsBusy(request)}
+          busy={busy}
           selected={selected}
           kind={app ? 'manifest' : kind}
           app={app}
@@ -215,17 +227,36 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
 }
 
 /**
- * Whether the editor shares its drafts with the graph. Details and Explain cover the editor without
- * changing the picture. The first example has no mistakes to mark, and so waits for the engine.
+ * Whether `GraphLink` has loaded. The user's own text or a selection hurries it, but the first example
+ * has no mistakes to mark, and a text that is being applied needs no outlines.
  */
-function useIsLinked(isInFront: boolean, isFirstExample: boolean): boolean {
+function useHasGraphLink({
+  isFirstExample,
+  isReady,
+  isBusy,
+}: Record<'isFirstExample' | 'isReady' | 'isBusy', boolean>): boolean {
+  const page = usePage()
+  const active = tabsStore.use((state) => state.active)
+  const hasSelection = uiStore.use((state) => Boolean(state.selection))
+  const isNeeded = useIsEngineLoaded() && (hasSelection || !isFirstExample)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the end of an Apply doesn't hurry it
+  useEffect(() => {
+    if (isNeeded && (isReady || !isBusy)) loadScheduleOf(page).hurry('drafts')
+  }, [isNeeded, isReady, active, hasSelection])
+  return useScheduled('drafts', GraphLink)
+}
+
+/**
+ * Whether the editor shares its drafts with the graph. Details and Explain cover the editor without
+ * changing the picture.
+ */
+function useIsLinked(isInFront: boolean): boolean {
   const hasLesson = lessonTabStore.use((state) => state.isOpen)
   const hasWorkshop = useHasWorkshop()
   const isAboveLesson = panelOrderStore.use(
     ({ order }) => order.indexOf('manifest') > order.indexOf('lesson'),
   )
-  const isNeeded = useIsEngineLoaded() || !isFirstExample
-  return isNeeded && (isInFront || !(hasLesson || hasWorkshop) || isAboveLesson)
+  return isInFront || !(hasLesson || hasWorkshop) || isAboveLesson
 }
 
 function focusLine(editor: TextEditor, line: number | undefined): void {
@@ -234,7 +265,7 @@ function focusLine(editor: TextEditor, line: number | undefined): void {
 }
 
 /**
- * Reports a queued action as busy, so that pressing Apply before the editor has loaded gives
+ * Reports a queued action as busy, so that pressing Apply before the engine has loaded gives
  * feedback.
  */
 function queuedAsBusy(request: EditorAction | undefined): Busy | undefined {

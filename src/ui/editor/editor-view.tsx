@@ -1,19 +1,19 @@
 import { type RefObject, useEffect, useRef, useState } from 'react'
 import { userInputStore } from '../session/engine/auto-state'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
+import { loadScheduleOf } from '../session/engine/load-schedule'
 import { usePage } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
 import { useTypeScale } from '../session/view/presenter-mode'
-import { type Theme, useTheme } from '../session/view/theme'
-import { requestEditorAction } from './editor-commands'
-import { editorRequestsStore } from './requests'
+import { useTheme } from '../session/view/theme'
+import { viewStore } from '../session/view/view-settings'
+import { fullEditorStore, scheduleFullEditor } from './full-editor'
 import { shownEditorStore } from './shown-editor'
 import { directoryOf } from './tabs/tab-storage'
 import { activeTab, tabsStore } from './tabs/tabs'
-import { InterimText } from './text/interim-text'
 import { createPlainEditor } from './text/plain-editor'
 import { repairPastes } from './text/repair-pastes'
-import type { TextEditor, TextEditorOptions } from './text/text-editor'
+import type { Handover, TextEditor } from './text/text-editor'
 
 interface Props {
   readonly editor: RefObject<TextEditor | undefined>
@@ -22,7 +22,7 @@ interface Props {
   onApply(): void
   onFormat(): void
   onSelect(): void
-  /** Called once the text editor has been created and can handle queued actions. */
+  /** Called once Monaco has taken over, or has failed to start. */
   onReady(): void
   /** Reports whether the active tab is validated against the schema as the user types. */
   onChecked(checked: boolean): void
@@ -30,21 +30,9 @@ interface Props {
 
 const PERSIST_DELAY_MS = 400
 
-interface EditorModule {
-  create(options: TextEditorOptions): TextEditor
-  setTheme(theme: Theme): void
-  disposeModelsExcept(ids: readonly string[]): void
-}
-
-const plainModule: EditorModule = {
-  create: createPlainEditor,
-  setTheme: () => {},
-  disposeModelsExcept: () => {},
-}
-
 /**
- * Hosts the text editor for the active tab: Monaco, loaded lazily, or a plain textarea if Monaco
- * fails to start. Edits reach the tab store immediately and browser storage shortly after.
+ * Hosts the text editor for the active tab: a plain textarea at once, and Monaco when it has loaded.
+ * Edits reach the tab store immediately and browser storage shortly after.
  */
 export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
   const page = usePage()
@@ -55,40 +43,38 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
     handlers.current = callbacks
   })
   const isEngineLoaded = useIsEngineLoaded()
-  const [loaded, setLoaded] = useState<EditorModule>()
-  const [failure, setFailure] = useState<string>()
+  const { full, failure } = fullEditorStore.use()
+  const isReady = full !== undefined || failure !== undefined
+  const handover = useRef<Handover>(undefined)
+  const [{ persistNow, persistSoon, cancel }] = useState(() => createPersister(page, editor))
   const active = tabsStore.use((state) => state.active)
   const shownTabId = useRef(active)
   const order = tabsStore.use((state) => state.tabs.map(({ id }) => id).join(' '))
-  const awaitsFocus = editorRequestsStore.use((state) => state.request === 'focus')
+  const awaitsVim = viewStore.use((state) => state.vimKeys) && !isReady
   const theme = useTheme()
   const typeScale = useTypeScale()
 
   useEffect(() => {
-    if (loaded || !isNeeded || !isEngineLoaded) return
-    let isCurrent = true
-    loadEditor(page).then(
-      (module) => isCurrent && setLoaded(module),
-      (error: unknown) => {
-        if (!isCurrent) return
-        setFailure(error instanceof Error ? error.message : String(error))
-        setLoaded(plainModule)
-      },
-    )
+    if (isNeeded && isEngineLoaded) void scheduleFullEditor(page)
+  }, [isNeeded, isEngineLoaded])
+  useEffect(() => {
+    addEventListener('pagehide', persistNow)
     return () => {
-      isCurrent = false
+      cancel()
+      persistNow()
+      removeEventListener('pagehide', persistNow)
     }
-  }, [loaded, isNeeded, isEngineLoaded])
+  }, [cancel, persistNow])
   useEffect(() => {
     const element = container.current
-    if (!loaded || !element || !statusBar.current) return
-    const { persistNow, persistSoon, cancel } = createPersister(page, editor)
+    if (!element || !statusBar.current) return
     const tab = activeTab(tabsStore(page).getState())
     shownTabId.current = tab.id
-    const created = loaded.create({
+    if (handover.current?.tab !== tab.id) handover.current = undefined
+    const created = (full?.create ?? createPlainEditor)({
       container: element,
       statusBar: statusBar.current,
-      tab,
+      tab: { ...tab, text: (full && handover.current?.firstText) ?? tab.text },
       onApply: () => handlers.current.onApply(),
       onFormat: () => handlers.current.onFormat(),
       onSelect: () => handlers.current.onSelect(),
@@ -102,18 +88,14 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
     shownEditorStore(page).setState({ shown: { editor: created, tab: tab.id } })
     const stopRepairing = repairPastes(page, element, created)
     handlers.current.onChecked(created.isChecked())
-    handlers.current.onReady()
-    addEventListener('pagehide', persistNow)
     return () => {
-      cancel()
-      persistNow()
+      handover.current = created.handOver?.()
       stopRepairing()
-      removeEventListener('pagehide', persistNow)
       editor.current = undefined
       shownEditorStore(page).setState({ shown: undefined })
       created.dispose()
     }
-  }, [loaded, editor])
+  }, [full, editor, persistSoon])
   useEffect(() => {
     const current = editor.current
     if (!current || shownTabId.current === active) return
@@ -135,17 +117,26 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
         editor.current?.show(tab)
     })
   }, [editor])
-  useEffect(() => loaded?.disposeModelsExcept(order.split(' ')), [loaded, order])
+  useEffect(() => full?.disposeModelsExcept(order.split(' ')), [full, order])
   useEffect(() => {
-    if (loaded) editor.current?.setTypeScale(typeScale)
-  }, [loaded, editor, typeScale])
-  useEffect(() => loaded?.setTheme(theme), [loaded, theme])
+    if (full) editor.current?.setTypeScale(typeScale)
+  }, [full, editor, typeScale])
+  useEffect(() => full?.setTheme(theme), [full, theme])
+  // The scroll position depends on the type scale, so this effect comes after that one.
+  useEffect(() => {
+    if (full && handover.current) editor.current?.takeOver?.(handover.current)
+  }, [full, editor])
+  useEffect(() => editor.current?.setReadOnly?.(awaitsVim), [editor, awaitsVim])
+  useEffect(() => {
+    if (isReady) handlers.current.onReady()
+  }, [isReady])
   return (
     <div
       className="relative flex min-h-0 flex-1 flex-col"
       data-testid="editor"
-      data-state={loaded ? 'ready' : 'loading'}
+      data-state={isReady ? 'ready' : 'loading'}
       data-mode={failure === undefined ? 'full' : 'plain'}
+      onFocusCapture={() => loadScheduleOf(page).hurry('editor')}
       onKeyDownCapture={({ ctrlKey, metaKey }) => {
         if (!ctrlKey && !metaKey) userInputStore(page).setState({ typedAtMs: performance.now() })
       }}
@@ -158,8 +149,8 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
       )}
       <div className="relative min-h-0 flex-1">
         <div ref={container} translate="no" className="editor-text absolute inset-0" />
-        {!loaded && (awaitsFocus ? <InterimText key={active} /> : <TextPreview />)}
       </div>
+      {awaitsVim && <p className="vim-status">Read-only until Vim keys have loaded.</p>}
       <div
         ref={statusBar}
         translate="no"
@@ -168,22 +159,6 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
         data-testid="vim-status"
       />
     </div>
-  )
-}
-
-const PREVIEW_CHARACTERS_MAX = 4_000
-
-/** The start of the active tab's text, in the place where Monaco will draw it. A click makes it editable. */
-function TextPreview() {
-  const page = usePage()
-  const text = tabsStore.use((state) => activeTab(state).text.slice(0, PREVIEW_CHARACTERS_MAX))
-  return (
-    <pre
-      onPointerUp={() => requestEditorAction(page, 'focus')}
-      className="absolute inset-0 cursor-text overflow-hidden pt-2.5 pl-13 font-mono text-[13px] leading-5 text-muted"
-    >
-      {text}
-    </pre>
   )
 }
 
@@ -212,20 +187,5 @@ function createPersister(page: Page, editor: RefObject<TextEditor | undefined>) 
       if (cursor) edit(active, { cursor })
       persist(active)
     },
-  }
-}
-
-async function loadEditor(page: Page): Promise<EditorModule> {
-  const [{ createManifestEditor, setEditorTheme }, { disposeModelsExcept }, { prepareMonaco }] =
-    await Promise.all([
-      import('./monaco/manifest-editor'),
-      import('./monaco/models'),
-      import('./monaco/monaco'),
-    ])
-  await prepareMonaco(page)
-  return {
-    create: (options) => createManifestEditor(page, options),
-    setTheme: setEditorTheme,
-    disposeModelsExcept,
   }
 }

@@ -5,7 +5,7 @@ export type EditorAction = 'apply' | 'apply-and-follow' | 'dry-run' | 'delete' |
 
 interface EditorRequests {
   /**
-   * The queued action, held until the editor has loaded and takes it. Undefined if none is queued.
+   * The queued action, held until the editor can start it. Undefined if none is queued.
    */
   readonly request?: EditorAction
   readonly galleryOpen: boolean

@@ -41,7 +41,7 @@ async function deliver(page: Page, input: QueuedInput): Promise<void> {
   return (await import('../../editor/files/open-chosen')).openDrop(page.shown, input, openOthers)
 }
 
-/** An Apply that waits for Monaco uses the active tab, so no other tab may open before it starts. */
+/** An Apply that waits for the engine uses the active tab, so no other tab may open before it starts. */
 async function waitForQueuedApply(page: Page): Promise<void> {
   const requests = editorRequestsStore(page)
   if (requests.getState().request !== 'apply') return

@@ -1,4 +1,4 @@
-import { type RefObject, useEffect, useMemo, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import { CorrectionButton } from '../../commands/correction-button'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { idOf } from '../../kinds/graph/node-id'
@@ -17,9 +17,10 @@ import { chartsStore } from '../chart/charts'
 import { correctionOf } from '../edits/correction'
 import { LiveManifest } from '../notes/live-manifest'
 import { kubectlNamespace } from '../run/kubectl-namespace'
+import { useShownEditor } from '../shown-editor'
 import { directoryOf, type Tab } from '../tabs/tab-storage'
 import { activeTab, tabsStore } from '../tabs/tabs'
-import type { LineSpan, TextEditor } from '../text/text-editor'
+import type { LineSpan } from '../text/text-editor'
 import { textKind } from '../text/text-kind'
 import { beatLine } from './beat-line'
 import { directoryDrafts } from './directory-drafts'
@@ -32,15 +33,17 @@ const subjectOf = (tab: Tab): string => directoryOf(tab) ?? tab.id
 
 /** Publishes the active tab's drafts, and shows their notes and the selection in the text. */
 export default function GraphLink({
-  editor,
+  hasNotes,
   isInFront,
   isFirstExample,
 }: {
-  readonly editor: RefObject<TextEditor | undefined>
+  /** False while Monaco loads, so that the notes don't appear below the text first. */
+  readonly hasNotes: boolean
   readonly isInFront: boolean
   readonly isFirstExample: boolean
 }) {
   const session = useSession()
+  const editor = useShownEditor()
   const subject = tabsStore.use((state) => subjectOf(activeTab(state)))
   const selection = uiStore.use((state) => state.selection)
   const drafts = useValue(editorLinkOf(session).drafts)
@@ -49,23 +52,22 @@ export default function GraphLink({
   const lit = source && beatLine(source, drafts, session.cluster)
   useEffect(() => publishDrafts(session, subject, setReadSubject), [session, subject])
   useEffect(() => {
-    const current = editor.current
-    if (!current || drafts.length === 0) return
+    if (!editor || drafts.length === 0) return
     // A reference counts as broken only once its target's kind is listed.
     if (!isFirstExample) reflectOtherKinds(session)
-    current.markLines({ looseEnds: [], lit, selected: selection && linesOf(session, selection) })
-    return () => editor.current?.markLines({ looseEnds: [] })
+    editor.markLines({ looseEnds: [], lit, selected: selection && linesOf(session, selection) })
+    return () => editor.markLines({ looseEnds: [] })
   }, [session, editor, drafts, isFirstExample, selection, lit])
   const hasDrafts = drafts.length > 0
   useEffect(() => {
     const lines = hasDrafts && selection && linesOf(session, selection)
-    if (lines) editor.current?.surface?.unfold(lines)
-    if (lines && isInFront) editor.current?.reveal(lines)
+    if (lines) editor?.surface?.unfold(lines)
+    if (lines && isInFront) editor?.reveal(lines)
   }, [session, editor, selection, hasDrafts, isInFront])
   return (
     <>
-      {editor.current && readSubject === subject && (
-        <LiveManifest editor={editor.current} unit={subject} />
+      {hasNotes && editor && readSubject === subject && (
+        <LiveManifest editor={editor} unit={subject} />
       )}
       <Corrections />
     </>

@@ -1,4 +1,4 @@
-import { editor } from 'monaco-editor/editor'
+import { editor, languages } from 'monaco-editor/editor'
 import { isFirstText } from '../examples/first'
 
 /**
@@ -16,4 +16,11 @@ export function whenFirstUsed(): Promise<unknown> {
       if (!isFirstText(model.getValue())) resolve(model)
     })
   })
+}
+
+/** Calls `onRequest` when the user types in a manifest, or requests a completion or a hover. */
+export function onSchemaRequest(onRequest: () => undefined): void {
+  editor.onDidCreateEditor((created) => created.onDidChangeModelContent(onRequest))
+  languages.registerCompletionItemProvider('yaml', { provideCompletionItems: onRequest })
+  languages.registerHoverProvider('yaml', { provideHover: onRequest })
 }

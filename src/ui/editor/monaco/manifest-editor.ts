@@ -2,7 +2,8 @@ import { isFocusedByPointer } from '../../base/input/modality'
 import type { Page } from '../../session/owners/page'
 import type { Theme } from '../../session/view/theme'
 import type { Tab } from '../tabs/tab-storage'
-import type { TextEditor, TextEditorOptions } from '../text/text-editor'
+import { tabsStore } from '../tabs/tabs'
+import type { Handover, TextEditor, TextEditorOptions } from '../text/text-editor'
 import { followVimSetting } from '../vim/vim-setting'
 import {
   currentRange,
@@ -133,12 +134,28 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
     },
     focus: () => editor.focus(),
     setTypeScale: (scale) => editor.updateOptions(typeOptions(scale)),
+    takeOver: (handover) => takeOver(page, editor, handover),
     isChecked: () => editor.getModel()!.getLanguageId() === 'yaml',
     dispose() {
       shown.saveViewState()
       editor.setModel(null)
       editor.dispose()
     },
+  }
+}
+
+function takeOver(page: Page, editor: Editor, handover: Handover): void {
+  const model = editor.getModel()!
+  replaceText(editor, model, handover.text)
+  const [anchor, cursor] = handover.selection.map((offset) => model.getPositionAt(offset))
+  editor.setSelection(monaco.Selection.fromPositions(anchor!, cursor))
+  if (handover.hasFocus) editor.focus()
+  // Monaco can scroll sideways only once it has measured its lines.
+  editor.render()
+  editor.setScrollPosition(handover.scroll, monaco.editor.ScrollType.Immediate)
+  for (const tab of tabsStore(page).getState().tabs) {
+    const marks = handover.errors.get(tab.id)
+    if (marks?.[0]) markErrors(tab.id === handover.tab ? model : modelOf(tab).model, marks)
   }
 }
 

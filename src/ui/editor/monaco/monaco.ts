@@ -35,7 +35,8 @@ import type { Descriptions } from '../../../api/schema/descriptions'
 import { fetchSiteFile } from '../../../site/site-files'
 import { startWorker } from '../../../site/workers'
 import { looksTooDeep } from '../../commands/manifest/depth'
-import { loadSchema } from '../../commands/manifest/kubernetes-schema'
+import { loadSchema, type SchemaData } from '../../commands/manifest/kubernetes-schema'
+import { loadScheduleOf } from '../../session/engine/load-schedule'
 import type { Page } from '../../session/owners/page'
 import type { Tab } from '../tabs/tab-storage'
 import { foldingRanges } from '../text/folding-ranges'
@@ -46,7 +47,7 @@ import { simplifyMarker, withClosestCorrections } from './corrections'
 import { customSchemas } from './custom-schemas'
 import { editorDefinitionsStore } from './definitions'
 import editorWorkerUrl from './editor.worker?worker&url'
-import { whenFirstUsed } from './first-use'
+import { onSchemaRequest, whenFirstUsed } from './first-use'
 import { type Kind, kubernetesJsonSchema, manifestKinds, SCHEMA_URI } from './json-schema'
 import { onEnterRules } from './on-enter'
 import { templateLanguage } from './template-language'
@@ -199,17 +200,21 @@ async function prepare(page: Page): Promise<void> {
   showDescriptions()
   monaco.languages.registerCompletionItemProvider('yaml', kindSnippets)
   let descriptions: Descriptions = {}
-  const needed = whenFirstUsed().then(async () => {
-    descriptions = JSON.parse(await fetchSiteFile(descriptionsAddress))
-  })
-  const data = await loadSchema()
+  let data: SchemaData = { definitions: {} }
+  const load = async () => {
+    const [schema, text] = await Promise.all([loadSchema(), fetchSiteFile(descriptionsAddress)])
+    data = schema
+    descriptions = JSON.parse(text)
+  }
+  const needed = whenFirstUsed().then(() => loadScheduleOf(page).add('schema', load))
+  onSchemaRequest(() => void loadScheduleOf(page).hurry('schema'))
   let custom = customSchemas(editorDefinitionsStore(page).getState().objects)
   const kinds = () => [...manifestKinds(data), ...custom]
   const schemas = () => [
     {
       uri: SCHEMA_URI,
       fileMatch: ['*'],
-      // Read when the options are posted to the worker, after the descriptions have loaded.
+      // Read when the options are posted to the worker, after the schema has loaded.
       get schema() {
         return kubernetesJsonSchema(data, descriptions, custom)
       },

@@ -1,11 +1,11 @@
-import { type RefObject, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import type { AnnotatedManifest } from '../../commands/manifest/manifest-protocol'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { useAll } from '../../session/sources/hooks'
 import { editorDefinitionsStore } from '../monaco/definitions'
+import { useShownEditor } from '../shown-editor'
 import { tabsStore } from '../tabs/tabs'
-import type { TextEditor } from '../text/text-editor'
 import { manifestNotes } from './manifest-notes'
 
 const DEBOUNCE_MS = 500
@@ -14,33 +14,30 @@ const DEBOUNCE_MS = 500
  * Parses the active tab shortly after each edit, and underlines the fields that aren't simulated.
  * Passes the CRDs of the tab and of the cluster to the editor's schema.
  */
-export function useNotes(editor: RefObject<TextEditor | undefined>, client: ManifestClient): void {
+export function useNotes(client: ManifestClient): void {
   const page = usePage()
   const session = useSession()
+  const editor = useShownEditor()
   const [objects, setObjects] = useState<AnnotatedManifest['objects']>([])
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
+    let isCurrent = true
     const refresh = async () => {
-      const current = editor.current
       const tab = tabsStore(page).getState().active
-      if (!current) {
-        scheduleRefresh()
-        return
-      }
       // Skip notes for a tab that isn't validated while typing, such as a very large manifest.
-      if (!current.isChecked()) {
+      if (!editor?.isChecked()) {
         setObjects([])
         return
       }
-      const text = current.text()
+      const text = editor.text()
       const parsed = await manifestNotes(session, client, text)
-      if (editor.current !== current || tabsStore(page).getState().active !== tab) return
-      if (current.text() !== text) return
+      if (!isCurrent || tabsStore(page).getState().active !== tab) return
+      if (editor.text() !== text) return
       const marks = parsed.notes.map(({ range, field, fact, sentence }) => ({
         range,
         message: `\`${field}\` ${fact}. ${sentence}`,
       }))
-      current.markNotes(tab, marks)
+      editor.markNotes(tab, marks)
       setObjects(parsed.objects)
     }
     const scheduleRefresh = () => {
@@ -54,6 +51,7 @@ export function useNotes(editor: RefObject<TextEditor | undefined>, client: Mani
         scheduleRefresh()
     })
     return () => {
+      isCurrent = false
       clearTimeout(timer)
       unsubscribe()
     }

@@ -1,12 +1,12 @@
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import { indentAfter } from '../monaco/on-enter'
 import type { Tab } from '../tabs/tab-storage'
-import type { TextEditor, TextEditorOptions } from './text-editor'
+import type { TextEditor, TextEditorOptions, TextMark } from './text-editor'
 import { textKind } from './text-kind'
 
 /**
- * Creates the textarea fallback for when Monaco fails to load. Editing and all actions still work,
- * but the browser's undo history is lost on a tab switch.
+ * Creates the textarea that edits a tab until Monaco has loaded, or if it fails to. Editing and all
+ * actions work, but the browser's undo history is lost on a tab switch.
  */
 export function createPlainEditor({
   container,
@@ -15,9 +15,15 @@ export function createPlainEditor({
   onSelect,
 }: Pick<TextEditorOptions, 'container' | 'tab' | 'onChange' | 'onSelect'>): TextEditor {
   let shown: Tab = tab
+  let firstText = tab.text
+  const errors = new Map<string, readonly TextMark[]>()
   const area = createTextArea()
   container.append(area)
-  area.addEventListener('input', () => onChange(shown.id, area.value))
+  const publishEdit = () => {
+    errors.delete(shown.id)
+    onChange(shown.id, area.value)
+  }
+  area.addEventListener('input', publishEdit)
   indentOnEnter(area, () => textKind({ ...shown, text: area.value }) === 'manifest')
   for (const type of ['select', 'keyup', 'click']) area.addEventListener(type, onSelect)
   const lineAt = (offset: number) => area.value.slice(0, offset).split('\n').length
@@ -25,8 +31,9 @@ export function createPlainEditor({
     const isRenamed = next.id === shown.id && next.text === area.value
     shown = next
     if (isRenamed) return
+    firstText = next.text
     area.value = next.text
-    const offset = offsetOf(next.text, next.cursor.line, next.cursor.column)
+    const offset = offsetOf(area.value, next.cursor.line, next.cursor.column)
     area.setSelectionRange(offset, offset)
     area.scrollTop = next.cursor.scrollTop
   }
@@ -47,21 +54,14 @@ export function createPlainEditor({
     },
     replace(text) {
       area.value = text
-      onChange(shown.id, text)
+      publishEdit()
     },
     textAroundSelection: () => ({
       before: area.value.slice(0, area.selectionStart),
       after: area.value.slice(area.selectionEnd),
     }),
-    paste(text, repaired) {
-      area.focus()
-      const start = area.selectionStart
-      // `execCommand` is the only way to insert text that the textarea's native undo records.
-      document.execCommand('insertText', false, text)
-      area.setSelectionRange(start, start + text.length)
-      document.execCommand('insertText', false, repaired)
-    },
-    markErrors() {},
+    paste: (text, repaired) => pasteRepaired(area, text, repaired),
+    markErrors: (id, marks) => void errors.set(id, marks),
     marksError: () => false,
     markNotes() {},
     markLines() {},
@@ -76,8 +76,35 @@ export function createPlainEditor({
     },
     focus: () => area.focus(),
     isChecked: () => false,
+    isInGesture: watchGestures(area),
+    setReadOnly: (isReadOnly) => void area.toggleAttribute('readonly', isReadOnly),
+    handOver: () => ({ tab: shown.id, firstText, errors, ...stateOf(area) }),
     dispose: () => area.remove(),
   }
+}
+
+function stateOf(area: HTMLTextAreaElement) {
+  const { value: text, selectionStart: start, selectionEnd: end, scrollTop, scrollLeft } = area
+  const selection =
+    area.selectionDirection === 'backward' ? ([end, start] as const) : ([start, end] as const)
+  const hasFocus = document.activeElement === area
+  return { text, selection, scroll: { scrollTop, scrollLeft }, hasFocus }
+}
+
+function watchGestures(area: HTMLTextAreaElement): () => boolean {
+  let isComposing = false
+  for (const type of ['compositionstart', 'compositionend'])
+    area.addEventListener(type, () => (isComposing = type === 'compositionstart'))
+  return () => isComposing || area.matches(':active')
+}
+
+function pasteRepaired(area: HTMLTextAreaElement, text: string, repaired: string): void {
+  area.focus()
+  const start = area.selectionStart
+  // `execCommand` is the only way to insert text that the textarea's native undo records.
+  document.execCommand('insertText', false, text)
+  area.setSelectionRange(start, start + text.length)
+  document.execCommand('insertText', false, repaired)
 }
 
 function createTextArea(): HTMLTextAreaElement {

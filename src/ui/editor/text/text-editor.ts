@@ -45,12 +45,26 @@ export interface NoteSurface {
   onPoint(listener: (line: number) => void): () => void
 }
 
+/** The plain editor's state, with which Monaco continues. */
+export interface Handover {
+  readonly tab: string
+  /** The tab's text before its edits in the plain editor, which one undo in Monaco restores. */
+  readonly firstText: string
+  readonly text: string
+  /** The offsets of the selection's fixed end and of the cursor. */
+  readonly selection: readonly [anchor: number, cursor: number]
+  readonly scroll: { readonly scrollTop: number; readonly scrollLeft: number }
+  readonly hasFocus: boolean
+  /** The errors to mark, by tab. */
+  readonly errors: ReadonlyMap<string, readonly TextMark[]>
+}
+
 /**
- * The panel's interface to Monaco or to the textarea fallback. It shows one tab at a time; Monaco
+ * The panel's interface to Monaco or to the plain textarea. It shows one tab at a time; Monaco
  * keeps each tab's undo history until the page closes.
  */
 export interface TextEditor {
-  /** Whether this is the textarea fallback, which has no highlighting, completion or markers. */
+  /** Whether this is the textarea, which has no highlighting, completion or markers. */
   readonly plain: boolean
   /** Undefined for the textarea. */
   readonly surface?: NoteSurface
@@ -90,6 +104,14 @@ export interface TextEditor {
   setTypeScale(scale: number): void
   /** Whether the active tab is validated against the schema as the user types. */
   isChecked(): boolean
+  /** Whether an IME composition or a pointer's drag is in progress. Undefined for Monaco. */
+  isInGesture?(): boolean
+  /** Undefined for Monaco. */
+  setReadOnly?(isReadOnly: boolean): void
+  /** Undefined for Monaco. */
+  handOver?(): Handover
+  /** Undefined for the textarea. */
+  takeOver?(handover: Handover): void
   dispose(): void
 }
 

@@ -1,0 +1,50 @@
+// Loads Monaco, which then takes over from the plain editor.
+import { loadScheduleOf } from '../session/engine/load-schedule'
+import type { Page } from '../session/owners/page'
+import { pageStore, perPage } from '../session/owners/stores'
+import type { Theme } from '../session/view/theme'
+import { viewStore } from '../session/view/view-settings'
+import { shownEditorStore } from './shown-editor'
+import type { TextEditor, TextEditorOptions } from './text/text-editor'
+
+interface FullEditor {
+  create(options: TextEditorOptions): TextEditor
+  setTheme(theme: Theme): void
+  disposeModelsExcept(ids: readonly string[]): void
+}
+
+/** Monaco, or the reason why it couldn't start. Both are undefined while it loads. */
+export const fullEditorStore = pageStore<{
+  readonly full?: FullEditor
+  readonly failure?: string
+}>(() => ({}))
+
+/** Loads Monaco in its turn, and publishes it once that interrupts no gesture in the plain editor. */
+export const scheduleFullEditor = perPage(async (page): Promise<void> => {
+  try {
+    const full = await loadScheduleOf(page).add('editor', () => load(page))
+    while (shownEditorStore(page).getState().shown?.editor.isInGesture?.())
+      await new Promise(requestAnimationFrame)
+    fullEditorStore(page).setState({ full })
+  } catch (error) {
+    const failure = error instanceof Error ? error.message : String(error)
+    fullEditorStore(page).setState({ failure })
+  }
+})
+
+async function load(page: Page): Promise<FullEditor> {
+  const [{ createManifestEditor, setEditorTheme }, { disposeModelsExcept }, { prepareMonaco }] =
+    await Promise.all([
+      import('./monaco/manifest-editor'),
+      import('./monaco/models'),
+      import('./monaco/monaco'),
+    ])
+  await prepareMonaco(page)
+  // Otherwise Monaco would insert the first Vim commands as text.
+  if (viewStore(page).getState().vimKeys) await import('./vim/vim-keys')
+  return {
+    create: (options) => createManifestEditor(page, options),
+    setTheme: setEditorTheme,
+    disposeModelsExcept,
+  }
+}
