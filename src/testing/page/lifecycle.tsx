@@ -7,6 +7,7 @@ import type { StartEngine } from '../../hosts/engine/client'
 import { Engine } from '../../hosts/engine/engine'
 import { App } from '../../ui/app/app'
 import { createPage } from '../../ui/app/create-page'
+import { loadScheduleOf } from '../../ui/session/engine/load-schedule'
 import { openSession } from '../../ui/session/open-session'
 import type { Page } from '../../ui/session/owners/page'
 import type { RunStart } from '../../ui/session/runs/run-start'
@@ -37,6 +38,8 @@ function onCaughtError(error: unknown): void {
 /** Renders a page in `container`, with its first run. */
 export function mountPage(container: HTMLElement, start: RunStart, keyScope?: HTMLElement) {
   const page = createPage({ startEngine, keyScope })
+  // Otherwise a test's inputs would put off the editor's notes and drafts.
+  for (const part of ['editor', 'drafts'] as const) loadScheduleOf(page).hurry(part)
   showRun(start, openSession(page, startEngine(start.spec, start), start))
   const root = createRoot(container, { onCaughtError })
   root.render(<App page={page} />)

@@ -27,6 +27,11 @@ export function createPlainEditor({
   indentOnEnter(area, () => textKind({ ...shown, text: area.value }) === 'manifest')
   for (const type of ['select', 'keyup', 'click']) area.addEventListener(type, onSelect)
   const lineAt = (offset: number) => area.value.slice(0, offset).split('\n').length
+  const reveal = (line: number) => {
+    const top = (area.scrollHeight * (line - 0.5)) / lineAt(area.value.length)
+    if (top < area.scrollTop || top > area.scrollTop + area.clientHeight)
+      area.scrollTop = top - area.clientHeight / 2
+  }
   const show = (next: Tab) => {
     const isRenamed = next.id === shown.id && next.text === area.value
     shown = next
@@ -65,14 +70,13 @@ export function createPlainEditor({
     marksError: () => false,
     markNotes() {},
     markLines() {},
-    reveal({ first }) {
-      area.scrollTop = (area.scrollHeight * (first - 1)) / lineAt(area.value.length)
-    },
+    reveal: ({ first }) => reveal(first),
     setTypeScale() {},
     goTo({ startLine, startColumn, endLine, endColumn }: TextRange) {
       const start = offsetOf(area.value, startLine, startColumn)
       area.focus()
       area.setSelectionRange(start, offsetOf(area.value, endLine, endColumn))
+      reveal(startLine)
     },
     focus: () => area.focus(),
     isChecked: () => false,
