@@ -20,6 +20,7 @@ import { EditorFooter } from './editor-footer'
 import { EditorView } from './editor-view'
 import { isFirstText } from './examples/first'
 import { HintText } from './examples/hint-text'
+import { isApplyingStore } from './full-editor'
 import { yamlWorkerStatusStore } from './monaco/checks'
 import { useNotes } from './notes/use-notes'
 import { type EditorAction, editorRequestsStore } from './requests'
@@ -108,6 +109,11 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
     void editorLinkOf(session).makeRoom.get()?.([])
   }, [awaitsEngine, runs.client, session])
   const busy = runs.busy ?? queuedAsBusy(request)
+  const isApplying = busy?.action === 'apply'
+  useEffect(() => {
+    isApplyingStore(page).setState({ isApplying })
+    return () => isApplyingStore(page).setState({ isApplying: false })
+  }, [isApplying])
   const isFirstExample = tabsStore.use((state) => isFirstText(activeTab(state).text))
   const hasGraphLink = useHasGraphLink({ isFirstExample, isReady, isBusy: busy !== undefined })
   const isLinked = useIsLinked(isInFront) && hasGraphLink

@@ -2,6 +2,7 @@
 import { loadScheduleOf } from '../session/engine/load-schedule'
 import type { Page } from '../session/owners/page'
 import { pageStore, perPage } from '../session/owners/stores'
+import { waitFor } from '../session/sources/wait-for'
 import type { Theme } from '../session/view/theme'
 import { viewStore } from '../session/view/view-settings'
 import { shownEditorStore } from './shown-editor'
@@ -19,8 +20,20 @@ export const fullEditorStore = pageStore<{
   readonly failure?: string
 }>(() => ({}))
 
+/** Whether an Apply is queued or in progress. */
+export const isApplyingStore = pageStore(() => ({ isApplying: false }))
+
+/** Auto or Explain can hold an Apply for any time. */
+const APPLY_WAIT_MS_MAX = 15_000
+
 /** Loads Monaco in its turn, and publishes it once that interrupts no gesture in the plain editor. */
 export const scheduleFullEditor = perPage(async (page): Promise<void> => {
+  const applying = isApplyingStore(page)
+  const isDone = () => !applying.getState().isApplying
+  // This job holds the schedule during an Apply. A hurry starts the next one beside it.
+  void loadScheduleOf(page).add('editor', () =>
+    waitFor([applying], isDone, AbortSignal.timeout(APPLY_WAIT_MS_MAX)),
+  )
   try {
     const full = await loadScheduleOf(page).add('editor', () => load(page))
     while (shownEditorStore(page).getState().shown?.editor.isInGesture?.())
