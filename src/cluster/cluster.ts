@@ -2,6 +2,7 @@ import { ScriptRegistry } from '../add-ons/scripts/registry'
 import type { Service } from '../api/generated/core-v1'
 import type { KubeObject } from '../api/object'
 import type { CommandLog } from '../cli/workstation/command-log'
+import { kubectlModule, shellModules } from '../cli/workstation/shell-modules'
 import type { Connection, ConnectionFrame } from '../client/connection'
 import type { ApiRequest, ApiResponse } from '../client/request'
 import { RequestLog } from '../control-plane/apiserver/request-log'
@@ -257,6 +258,7 @@ export class Cluster {
     if (machine !== laptopName) return `there is no shell on "${machine}"`
     // Lessons type their scripts this way, and may use `lab eval` in them.
     this.sim.modules.preload(checksModule)
+    this.sim.modules.provide(...shellModules)
     return this.actions.trackRunning(this.laptop.type(session, line))
   }
 
@@ -276,6 +278,7 @@ export class Cluster {
    * Opens a bidirectional connection to a program in a pod, or to a shell on the user's computer.
    */
   connect(request: ApiRequest, onFrame: (frame: ConnectionFrame) => void): Connection {
+    this.sim.modules.provide(kubectlModule)
     if (request.path === shellPath) {
       return request.command
         ? this.laptop.run(request, onFrame)

@@ -37,6 +37,14 @@ export class ModuleLoader {
     this.import(module)
   }
 
+  /** Makes modules available at once. The host must have imported them before this input (K30). */
+  provide(...modules: readonly LazyModule<unknown>[]): void {
+    for (const module of modules) {
+      module.require()
+      this.#availableAt.set(module, this.#now())
+    }
+  }
+
   /** Loads a module for the process that owns `clock`. */
   load<T>(module: LazyModule<T>, clock: Clock): Future<T> {
     const imported = this.import(module)

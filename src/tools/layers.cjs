@@ -49,7 +49,7 @@ const table = {
     'site',
     'cluster',
     'helm/editor/inspect',
-    'workstation/foresee-gap',
+    'workstation/(foresee-gap|shell-modules)',
     'transfer',
     'explain',
     'lab',

@@ -27,7 +27,10 @@ export function workerChunks(): Plugin {
     outputOptions(options) {
       const name = `${path.basename(entry, '.worker.ts')}-code`
       const test = (id: string) => !id.endsWith('.worker.ts')
-      return { ...options, codeSplitting: { groups: [{ name, test, tags: ['$initial'] }] } }
+      const first = { name, test, tags: ['$initial' as const], priority: 1 }
+      // Each import that the extras share with a lazy module would otherwise be a request of its own.
+      const extras = { name: 'extras', test: /[\\/]cluster[\\/]extras\.ts$/ }
+      return { ...options, codeSplitting: { groups: [first, extras] } }
     },
     generateBundle(_options, bundle) {
       assertEntryIsNotImported(Object.values(bundle).filter((file) => file.type === 'chunk'))

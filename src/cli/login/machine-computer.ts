@@ -1,12 +1,14 @@
 import { HostPidNamespace } from '../../node/runtime/resources/machine-pids'
 import type { ProcessEnv } from '../../sim/process'
+import { once } from '../../userland/images/bases/base'
 import type { Network } from '../../userland/net/network'
 import { machineProgramPrefix } from '../../userland/shell/execute'
+import { lazyPrograms } from '../../userland/shell/lazy-program'
 import type { ListedProcess } from '../../userland/shell/listed-process'
 import type { Program } from '../../userland/shell/process'
+import { administrationModule } from './administration-module'
 import { HostComputer, type HostOptions, type UserTools } from './host-computer'
 import { isMachineTool } from './installed-tools'
-import { administrationPrograms } from './programs'
 import type { MachineIpv6Config } from './programs/ip'
 import { systemProcesses } from './system-processes'
 
@@ -27,12 +29,18 @@ export interface LoginOptions {
   readonly gateway: string
 }
 
+const administrationNames = `apt apt-cache apt-get apt-mark containerd crictl dpkg etcdctl etcdutl
+  gpg ip ip6tables ip6tables-save ipset iptables iptables-save ipvsadm lsblk nft poweroff reboot
+  shutdown systemctl`
+
 /**
  * Creates a machine's administration programs, by the names that the executables of
  * `installed-tools.ts` contain.
  */
 export function machinePrograms(env: ProcessEnv, options: LoginOptions): Programs {
-  const all = Object.entries({ ...administrationPrograms(env, options), ...options.programs(env) })
+  const create = once(() => administrationModule.require().administrationPrograms(env, options))
+  const administration = lazyPrograms(administrationModule, administrationNames, create)
+  const all = Object.entries({ ...administration, ...options.programs(env) })
   return Object.fromEntries(all.map(([name, program]) => [machineProgramPrefix + name, program]))
 }
 

@@ -7,9 +7,9 @@ import {
 } from '../../userland/shell/language/typing/completion-context'
 import { noInput, outputTo } from '../../userland/shell/streams'
 import type { Environment } from '../kubectl/environment'
-import { runKubectl } from '../kubectl/kubectl'
 import { completeHelm } from './helm-program'
 import { completeInstaller } from './installer/programs'
+import { kubectlModule } from './shell-modules'
 
 /**
  * The API server connection and the clock for Tab completion. Both are read-only, so completion
@@ -71,7 +71,8 @@ function* captureKubectl(
 ): Task<string> {
   let printed = ''
   const { computer, pid } = shell.process
-  yield* runKubectl(
+  // The input that opened the shell has provided the module.
+  yield* kubectlModule.require().runKubectl(
     {
       ...deps,
       pid,

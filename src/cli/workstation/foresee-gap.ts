@@ -1,4 +1,5 @@
 // Finds the gap that a call would reach on the user's computer, without running it.
+
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { LazyModule } from '../../sim/lazy-module'
 import type { Gap } from '../../std/gap'
@@ -6,6 +7,7 @@ import type { UserFiles } from '../../userland/files/file-system'
 import { defaultPath } from '../../userland/shell/execute'
 import { isMistakenName, missingProgramGap } from '../login/missing-program-gap'
 import { adviceForMissing } from './missing-programs'
+import { kubectlModule } from './shell-modules'
 
 interface ForeseeingProgram {
   /** Parses the words after the program's name as a real call does. Undefined if they reach no gap. */
@@ -17,9 +19,9 @@ export const programModules = new Map<string, LazyModule<ForeseeingProgram>>([
   ['docker', new LazyModule(() => import('./docker/docker'))],
   ['git', new LazyModule(() => import('./git'))],
   ['helm', new LazyModule(() => import('../helm/helm'))],
-  ['k', new LazyModule(() => import('../kubectl/kubectl'))],
+  ['k', kubectlModule],
   ['kind', new LazyModule(() => import('./kind/kind'))],
-  ['kubectl', new LazyModule(() => import('../kubectl/kubectl'))],
+  ['kubectl', kubectlModule],
   ['minikube', new LazyModule(() => import('./minikube/minikube'))],
 ])
 

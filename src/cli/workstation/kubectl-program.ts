@@ -5,8 +5,8 @@ import { startChild } from '../../userland/shell/child'
 import type { Process, Program } from '../../userland/shell/process'
 import { destinationOf, type Output } from '../../userland/shell/streams'
 import type { Environment, Server, ServerAddress } from '../kubectl/environment'
-import { runKubectl } from '../kubectl/kubectl'
 import { readUrl } from './read-url'
+import { kubectlModule } from './shell-modules'
 
 /** Returns a handle to the API server at an address. */
 export type Dial = (address: ServerAddress) => Server
@@ -37,6 +37,7 @@ const errorLengthMax = 500
 export function kubectlProgram(host: KubectlHost): Program {
   const { dial, build, onExit } = host
   return function* (process) {
+    const { runKubectl } = yield* wait(process.computer.load(kubectlModule))
     const onOutcome = outcomeListeners.get(destinationOf(process.errors))
     const args = process.args.slice(1)
     let printed = ''

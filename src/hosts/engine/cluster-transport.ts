@@ -1,3 +1,4 @@
+import { kubectlModule } from '../../cli/workstation/shell-modules'
 import type { Connection, ConnectionFrame } from '../../client/connection'
 import { needsRun } from '../../client/needs-run'
 import type { ApiRequest, ApiResponse } from '../../client/request'
@@ -54,6 +55,8 @@ export class ClusterTransport implements Transport {
   connect(request: ApiRequest, onFrame: (frame: ConnectionFrame) => void): Connection {
     const driver = this.#driver
     let connection: Connection | undefined
+    // `admit` holds this input, and those after it, until the module is there.
+    driver.cluster.sim.modules.import(kubectlModule)
     driver.admit(() => {
       connection = driver.connections.open(request, onFrame)
     })

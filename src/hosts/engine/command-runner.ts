@@ -1,3 +1,4 @@
+import { shellModules } from '../../cli/workstation/shell-modules'
 import type { Cluster } from '../../cluster/cluster'
 import { checksModule } from '../../cluster/lesson-checks/checks-module'
 import type {
@@ -90,7 +91,7 @@ export class CommandRunner {
   replayAttempt(attempt: Attempt): Promise<string | undefined> {
     const driver = this.#driver
     return this.#enqueue(async () => {
-      await driver.load(checksModule)
+      await driver.load(checksModule, ...shellModules)
       const liveDownloader = driver.downloads.use(storedDownloader(attempt.inputs))
       const divergence = await this.#withClock('advancing', () =>
         replayAttempt(playerOf(driver), attempt, driver.journal.inputs),
@@ -126,6 +127,7 @@ export class CommandRunner {
 
   async #perform(command: LabCommand, mark: ActionMark): Promise<CommandResult> {
     if (command.type === 'beginStep') await this.#driver.load(checksModule)
+    if (command.type === 'typeLine') await this.#driver.load(checksModule, ...shellModules)
     await new Promise<void>((resolve) => this.#driver.admit(resolve))
     if (this.#driver.isStopped) return this.#failure(stoppedResponse.body.message)
     // Validate the command with the run file's parser, so that the journal can always be saved and

@@ -227,9 +227,10 @@ export class Driver {
     this.#importExtras().catch(() => {})
   }
 
-  /** Imports a module that an input or a read is about to use. A failure stops the driver. */
-  async load(module: LazyModule<unknown>): Promise<void> {
-    if (!module.exports) await module.import().catch((error) => this.#failToLoad(error))
+  /** Imports modules that an input or a read is about to use. A failure stops the driver. */
+  async load(...modules: readonly LazyModule<unknown>[]): Promise<void> {
+    const imports = modules.filter(({ exports }) => !exports).map((module) => module.import())
+    await Promise.all(imports).catch((error) => this.#failToLoad(error))
   }
 
   #failToLoad(error: unknown): void {

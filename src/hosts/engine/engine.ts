@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../api/object'
+import { kubectlModule } from '../../cli/workstation/shell-modules'
 import type { Transport } from '../../client/transport'
 import type { Cluster } from '../../cluster/cluster'
 import { memberOn } from '../../cluster/etcd-members'
@@ -65,7 +66,9 @@ export class Engine implements LabChannel {
     this.booted = this.#replayed?.then(startLive) ?? startLive()
     this.#queue = new StartupQueue(this.#replayed, this.booted)
     this.#commands = new CommandRunner(driver, this.#queue.whenWritable)
-    this.transport = this.#queue.wrap(new ClusterTransport(driver))
+    this.transport = this.#queue.wrap(new ClusterTransport(driver), () =>
+      driver.load(kubectlModule),
+    )
   }
 
   /** The time on the cluster's wall clock, in milliseconds since the Unix epoch. */

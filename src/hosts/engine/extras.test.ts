@@ -1,7 +1,9 @@
 import { build } from 'esbuild'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { celModule } from '../../api/cel/cel-module'
+import { kubectlModule, shellModules } from '../../cli/workstation/shell-modules'
 import { extras } from '../../cluster/extras'
+import { shellPath } from '../../lab/lab'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec/spec'
 import { LazyModule } from '../../sim/lazy-module'
 import { millis } from '../../sim/time'
@@ -125,6 +127,34 @@ it('K30: CEL that arrives late gives the same run, and its first use takes no ti
   replay.close()
 })
 
+it('K30: shells load their programs on demand and without delay, also in a replay', async () => {
+  const unload = () => {
+    for (const lazy of shellModules) lazy.exports = undefined
+  }
+  const loaded = () => shellModules.filter(({ exports }) => exports)
+  onTestFinished(async () => void (await Promise.all(shellModules.map((one) => one.import()))))
+  unload()
+  const session = new Engine({ spec: small, speed: 0, onFailure })
+  await session.booted
+  expect(loaded()).toEqual([])
+  const request = { method: 'POST', path: shellPath, command: ['kubectl', 'get', 'nodes'] } as const
+  const end = await new Promise((resolve) =>
+    session.transport.connect(request, (frame) => frame.type === 'done' && resolve(frame.response)),
+  )
+  expect(end).toMatchObject({ body: { code: 0 } })
+  expect(loaded()).toEqual([kubectlModule])
+  const [result] = await session.command([{ type: 'typeLine', session: 'a', line: 'seq 2' }])
+  expect(result).toMatchObject({ typed: { stdout: '1\n2\n' } })
+  const past = await session.run()
+  const events = await session.trace(0, Number.MAX_SAFE_INTEGER)
+  session.close()
+  expect(events.filter(({ kind }) => kind === 'module.load')).toEqual([])
+  unload()
+  const replay = new Engine({ spec: small, past, speed: 0, onFailure })
+  expect((await replay.run()).traceHash).toBe(past.traceHash)
+  replay.close()
+})
+
 it('K30: 1,500 writes wait for a delayed download of CEL, and the run replays', async () => {
   await celModule.import()
   const { exports } = celModule
@@ -193,7 +223,7 @@ it("keeps kubectl, shells, images and add-ons out of the worker's first script",
     'src/cluster/extras.ts',
     'src/cli/kubectl/',
     'src/add-ons/scripts/sandbox/',
-    'src/cli/workstation/',
+    'src/cli/workstation/workstation.ts',
     'src/userland/shell/language/',
     'src/userland/shell/programs/',
     'src/userland/images/catalogue.ts',

@@ -22,10 +22,16 @@ export class StartupQueue {
     })
   }
 
-  wrap(transport: Transport): Transport {
-    return delayTransport((kind) => {
+  /** `onConnect` is called before a connection waits, so that its code can download meanwhile. */
+  wrap(transport: Transport, onConnect: () => void): Transport {
+    const delayed = delayTransport((kind) => {
       const ready = kind === 'read' ? this.whenReadable : this.whenWritable
       return ready?.then(() => transport) ?? transport
     })
+    const connect: Transport['connect'] = (...args) => {
+      onConnect()
+      return delayed.connect(...args)
+    }
+    return { ...delayed, connect }
   }
 }

@@ -1,6 +1,8 @@
+import { kubectlModule, shellModules } from '../../cli/workstation/shell-modules'
 import { checksModule } from '../../cluster/lesson-checks/checks-module'
 import type { RestoreReport } from '../../lab/runs/outcome'
-import { hasBooted, type RunHistory, stepBegunBy } from '../../lab/runs/run'
+import { hasBooted, type RunHistory, stepBegunBy, type UntimedInput } from '../../lab/runs/run'
+import type { LazyModule } from '../../sim/lazy-module'
 import type { Micros } from '../../sim/time'
 import type { Driver } from './driver'
 import type { Speed } from './pacer'
@@ -17,9 +19,13 @@ export async function replay(driver: Driver, past: RunHistory): Promise<RestoreR
   if (past.time === 0 && past.inputs.length === 0 && !past.restore)
     return void driver.prefetchExtras()
   driver.activity = 'replaying'
-  const hasSteps = past.inputs.some((input) => stepBegunBy(input) !== undefined)
+  const modules = new Set([
+    ...past.inputs.flatMap(modulesFor),
+    ...(past.restore ? shellModules : []),
+  ])
+  const loaded = driver.load(...modules)
   if (!past.restore) await bootWhileExtrasLoad(driver, past.inputs[0]?.at ?? past.time)
-  await Promise.all([driver.loadExtras(), hasSteps && driver.load(checksModule)])
+  await Promise.all([driver.loadExtras(), loaded])
   const player = playerOf(driver)
   try {
     if (past.restore) {
@@ -31,6 +37,13 @@ export async function replay(driver: Driver, past: RunHistory): Promise<RestoreR
     driver.fail(`the run could not be restored: ${error}`)
   }
   return undefined
+}
+
+/** The modules that the host must have imported before it enters this input. */
+function modulesFor(input: UntimedInput): readonly LazyModule<unknown>[] {
+  if (stepBegunBy(input)) return [checksModule]
+  if ('open' in input) return [kubectlModule]
+  return 'command' in input && input.command?.type === 'typeLine' ? shellModules : []
 }
 
 /** Runs the part of a boot that needs no extras, and stops before a replay's first input. */

@@ -1,4 +1,5 @@
 // Runs a trial of What if? in an engine of its own. Workers load this file at their first trial.
+import { shellModules } from '../../cli/workstation/shell-modules'
 import type { TypedLineResult } from '../../lab/commands/commands'
 import type { Future } from '../../sim/task'
 import { seconds } from '../../sim/time'
@@ -15,6 +16,7 @@ export function replyTo(trial: Trial): Promise<TrialReply> {
     const onFailure = (error: string) => resolve({ error })
     const engine = new Engine({ spec, past, speed: 0, catchesProgramErrors: true, onFailure })
     engine.booted
+      .then(() => engine.driver.load(...shellModules))
       .then(() => runTrial(hostOf(engine), trial))
       .then(
         (result) => resolve({ result }),

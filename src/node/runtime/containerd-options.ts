@@ -2,9 +2,12 @@
 
 import { currentRepository } from '../../api/machinery/former-images'
 import type { ProcessEnv } from '../../sim/process'
+import type { Image } from '../../userland/images/image'
+import { hasLazyServer, serversModule } from '../../userland/images/servers-module'
+import { utilitiesModule } from '../../userland/shell/utilities-module'
 import type { ProcessProgramFactory, ProcessService } from './component'
 import type { NativePrograms } from './container-options'
-import type { SandboxConfig } from './cri'
+import type { ContainerConfig, SandboxConfig } from './cri'
 import { parseImageName, repositoryOf } from './images/image-name'
 import type { RegistryContact } from './images/registry'
 import type { UserImages } from './images/user-images'
@@ -51,4 +54,16 @@ export function nativePrograms(
   const podProgram = podPrograms?.[repository]
   if (!processProgram && !podProgram) return undefined
   return { processProgram, processService: processServices?.[repository], podProgram }
+}
+
+/** Preloads the programs that a container is likely to run, so that its start doesn't wait (K30). */
+export function preloadPrograms(
+  env: ProcessEnv,
+  options: ContainerdOptions,
+  { pod, config, image }: { pod: SandboxConfig; config: ContainerConfig; image: Image },
+): void {
+  if (nativePrograms(options, pod, config.image)) return
+  const isPlainNginx = image.repository.endsWith('/nginx') && !config.command && !config.args
+  if (!isPlainNginx) env.preload(utilitiesModule)
+  if (hasLazyServer(image)) env.preload(serversModule)
 }

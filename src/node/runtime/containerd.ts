@@ -12,7 +12,7 @@ import { type ContainerDiagnosis, diagnose } from './container-diagnosis'
 import { ContainerRecords } from './container-records'
 import type { ContainerExit } from './container-state'
 import { resolveContainerUser } from './container-user'
-import { type ContainerdOptions, nativePrograms } from './containerd-options'
+import { type ContainerdOptions, nativePrograms, preloadPrograms } from './containerd-options'
 import {
   type ConfigVolumeFiles,
   type ContainerConfig,
@@ -312,6 +312,7 @@ export class Containerd implements Process, Cri {
         imageId: this.#kind.formatImage(manifest.id),
         guessed: guessedPartOf(manifest.image, config, this.#options.userland),
       }
+      preloadPrograms(this.#env, this.#options, { ...manifest, pod: sandbox.config, config })
       this.#records.putContainer(status)
       return success(status)
     })
@@ -327,8 +328,7 @@ export class Containerd implements Process, Cri {
           `rpc error: code = NotFound desc = an error occurred when try to find container "${id}": not found`,
         )
       }
-      const { config } = status
-      const { image } = manifest
+      const [{ config }, { image }] = [status, manifest]
       const native = image.isStandIn
         ? undefined
         : nativePrograms(this.#options, sandbox.config, config.image)

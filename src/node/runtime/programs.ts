@@ -1,20 +1,27 @@
 import { basePrograms } from '../../userland/images/bases/programs'
 import type { Image } from '../../userland/images/image'
 import { kubectl } from '../../userland/images/servers/kubectl'
+import { lazyPrograms } from '../../userland/shell/lazy-program'
 import type { Program } from '../../userland/shell/process'
-import { filePrograms } from '../../userland/shell/programs/files'
-import { networkPrograms } from '../../userland/shell/programs/network'
 import { shellPrograms } from '../../userland/shell/programs/shell'
-import { systemPrograms } from '../../userland/shell/programs/system'
-import { textPrograms } from '../../userland/shell/programs/text'
+import { utilitiesModule } from '../../userland/shell/utilities-module'
+
+const utilityNames = `arch arp awk base64 basename bc cat chgrp chmod chown chroot clear cmp
+  column comm cp curl cut date dd df diff dig dirname dmesg du egrep env envsubst expand expr
+  fallocate false fgrep file find fmt fold free getent grep groups gunzip gzip head hexdump host
+  hostname hostnamectl httpd id ifconfig install ip join journalctl jq kill killall less ln logger
+  login ls lsmod lsof md5sum mkdir mkswap mktemp modprobe more mount mountpoint mv nc netstat nice
+  nl nohup nologin nproc nsenter nslookup od openssl paste pgrep pidof ping ping6 pkill printenv
+  ps pwd readlink realpath reset rev rm rmdir rmmod route sed seq setsid sha1sum sha224sum
+  sha256sum sha384sum sha512sum shuf sleep sort split ss stat strings stty su sudo swapoff swapon
+  sync sysctl tac tail tar tee telnet time timeout top touch tput tr traceroute tree true truncate
+  tty umount uname unexpand uniq unlink uptime users usleep vi vim vmstat watch wc wget whereis
+  which who whoami xargs xxd yes yq zcat`
 
 /** The programs that are common to all images, by the name that an executable file refers to. */
 export const programs: { readonly [name: string]: Program } = {
-  ...filePrograms,
-  ...networkPrograms,
   ...shellPrograms,
-  ...systemPrograms,
-  ...textPrograms,
+  ...lazyPrograms(utilitiesModule, utilityNames, ({ utilities }) => utilities),
 }
 
 const clusterPrograms: typeof programs = { kubectl }

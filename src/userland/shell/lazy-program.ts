@@ -9,3 +9,15 @@ export function lazyProgram<T>(module: LazyModule<T>, select: (exports: T) => Pr
     return yield* program(process)
   }
 }
+
+type Programs = { readonly [name: string]: Program }
+
+/** Returns a table of lazy programs. `names` has the keys of the module's table, between spaces. */
+export function lazyPrograms<T>(
+  module: LazyModule<T>,
+  names: string,
+  select: (exports: T) => Programs,
+): Programs {
+  const programOf = (name: string) => lazyProgram(module, (exports) => select(exports)[name]!)
+  return Object.fromEntries(names.split(/\s+/).map((name) => [name, programOf(name)]))
+}

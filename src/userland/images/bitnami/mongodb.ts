@@ -1,6 +1,7 @@
 // Bitnami's MongoDB image: `mongodb_initialize` in its `libmongodb.sh`.
+
 import type { Task } from '../../../sim/task'
-import { mongod, mongosh } from '../mongo/programs'
+import { lazyServer } from '../servers-module'
 import type { BitnamiApplication } from './application'
 import type { Setup } from './setup'
 
@@ -11,7 +12,10 @@ export const mongodb: BitnamiApplication = {
   title: 'MongoDB',
   prefixes: ['MONGODB'],
   ports: [27_017],
-  programs: { mongod, mongosh },
+  programs: {
+    mongod: lazyServer((servers) => servers.mongod),
+    mongosh: lazyServer((servers) => servers.mongosh),
+  },
   unreadDirectories: ['/bitnami/mongodb/conf', '/opt/bitnami/mongodb/conf'],
   setUp,
 }

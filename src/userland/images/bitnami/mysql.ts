@@ -1,12 +1,11 @@
 // Bitnami's MySQL and MariaDB images: `mysql_initialize` in `libmysql.sh` and `libmariadb.sh`.
 
-import type { Task } from '../../../sim/task'
+import { type Task, wait } from '../../../sim/task'
 import { newLink } from '../../files/node'
-import { mysqlAdmin, mysqlClient } from '../mysql/client'
-import { systemDatabases } from '../mysql/entrypoint'
 import { clientSocketOf } from '../mysql/option-files'
-import { type MysqlProduct, mysqlServer, openData } from '../mysql/server'
+import type { MysqlProduct } from '../mysql/server'
 import { simulateWork } from '../servers/server'
+import { lazyServer, serversModule } from '../servers-module'
 import type { BitnamiApplication } from './application'
 import type { Setup } from './setup'
 
@@ -21,10 +20,13 @@ export function mysql(title: MysqlProduct['name'], version: string): BitnamiAppl
     ports: [3306],
     leavesRoot: true,
     programs: {
-      [daemon]: mysqlServer(product),
-      mysql: mysqlClient,
-      mysqladmin: mysqlAdmin,
-      ...(title === 'MariaDB' && { mariadb: mysqlClient, 'mariadb-admin': mysqlAdmin }),
+      [daemon]: lazyServer((servers) => servers.mysqlServer(product)),
+      mysql: lazyServer((servers) => servers.mysqlClient),
+      mysqladmin: lazyServer((servers) => servers.mysqlAdmin),
+      ...(title === 'MariaDB' && {
+        mariadb: lazyServer((servers) => servers.mysqlClient),
+        'mariadb-admin': lazyServer((servers) => servers.mysqlAdmin),
+      }),
     },
     files: { [`opt/bitnami/${name}/logs/mysqld.log`]: newLink('/dev/stdout') },
     setUp: (setup) => setUp(setup, product),
@@ -52,7 +54,8 @@ function* setUp(
   else {
     yield* setup.log('INFO', 'Installing database')
     yield* simulateWork(process, 6_000)
-    const data = openData(process, product)
+    const { openMysqlData, systemDatabases } = yield* wait(process.computer.load(serversModule))
+    const data = openMysqlData(process, product)
     data.initialize([...systemDatabases, database].filter(Boolean), passwords)
     process.files.makeDirectory(`${datadir}/mysql`, 0o750)
     const session = { data, user: 'root', database, port: 3306, socket: clientSocketOf(process) }

@@ -1,11 +1,9 @@
 // Bitnami's PostgreSQL image: `postgresql_initialize` in its `libpostgresql.sh`.
 
-import type { Task } from '../../../sim/task'
-import { openData, writeControlFile } from '../postgres/data-directory'
-import { pgIsReady, psql } from '../postgres/psql'
-import { postgres } from '../postgres/server'
+import { type Task, wait } from '../../../sim/task'
 import { socketIn } from '../postgres/socket'
 import { simulateWork } from '../servers/server'
+import { lazyServer, serversModule } from '../servers-module'
 import type { BitnamiApplication } from './application'
 import type { Setup } from './setup'
 
@@ -18,7 +16,11 @@ export function postgresql(version: string): BitnamiApplication {
     prefixes: ['POSTGRESQL', 'POSTGRES'],
     ports: [5432],
     leavesRoot: true,
-    programs: { postgres, psql, pg_isready: pgIsReady },
+    programs: {
+      postgres: lazyServer((servers) => servers.postgres),
+      psql: lazyServer((servers) => servers.psql),
+      pg_isready: lazyServer((servers) => servers.pgIsReady),
+    },
     variables: { PG_VERSION: `${major}.${minor}`, PG_MAJOR: major },
     unreadDirectories: ['/bitnami', '/opt/bitnami'].flatMap((top) => [
       `${top}/postgresql/conf`,
@@ -50,9 +52,10 @@ function* setUp(setup: Setup): Task<readonly string[] | undefined> {
     yield* setup.log('INFO', 'Initializing PostgreSQL database...')
     yield* simulateWork(setup.process, 2_000)
     for (const name of ['base', 'global']) files.makeDirectory(`${directory}/${name}`, 0o700)
-    const data = openData(setup.process)
+    const servers = yield* wait(setup.process.computer.load(serversModule))
+    const data = servers.openPostgresData(setup.process)
     data.initialize(['postgres', 'template0', 'template1', database], passwords)
-    writeControlFile(setup.process, 'shut down')
+    servers.writeControlFile(setup.process, 'shut down')
     files.write(`${directory}/PG_VERSION`, `${variables.get('PG_MAJOR')}\n`, 0o600)
     const session = { data, user, database, port: 5432, socket: socketIn('/tmp', 5432) }
     if (!(yield* setup.runInitScripts(session))) return undefined

@@ -1,7 +1,7 @@
 // Bitnami's Redis image: `redis_initialize` in its `libredis.sh`.
+
 import type { Task } from '../../../sim/task'
-import { redisCli } from '../redis/cli'
-import { redisServer } from '../redis/server'
+import { lazyServer } from '../servers-module'
 import { type BitnamiApplication, groupDirectory } from './application'
 import type { Setup } from './setup'
 
@@ -13,7 +13,10 @@ export function redis(version: string): BitnamiApplication {
     title: 'Redis',
     prefixes: ['REDIS'],
     ports: [6379],
-    programs: { 'redis-server': redisServer(version), 'redis-cli': redisCli },
+    programs: {
+      'redis-server': lazyServer((servers) => servers.redisServer(version)),
+      'redis-cli': lazyServer((servers) => servers.redisCli),
+    },
     files: { 'opt/bitnami/redis/etc': groupDirectory(), [dataDirectory]: groupDirectory() },
     setUp,
   }

@@ -4,15 +4,9 @@ import { defaultPath } from '../../shell/execute'
 import { programsIn } from '../bases/base'
 import { debian } from '../bases/debian'
 import { baseOf, derivedFrom, type ImageContents, type ImageTag, image, images } from '../define'
-import { healthcheck, mysqlAdmin, mysqlClient } from '../mysql/client'
-import { mysqlEntrypoint } from '../mysql/entrypoint'
-import { type MysqlProduct, mysqlServer } from '../mysql/server'
-import { postgresEntrypoint } from '../postgres/entrypoint'
-import { createdb, pgIsReady, psql } from '../postgres/psql'
-import { postgres } from '../postgres/server'
-import { redisCli } from '../redis/cli'
-import { redisEntrypoint, redisServer } from '../redis/server'
+import type { MysqlProduct } from '../mysql/server'
 import { gosu } from '../servers/gosu'
+import { lazyServer } from '../servers-module'
 
 const startupFiles = {
   'usr/local/bin/docker-entrypoint.sh': newProgram('entrypoint'),
@@ -65,12 +59,12 @@ function postgresContents(tag: ImageTag): ImageContents {
       PGDATA: dataDirectory,
     },
     programs: {
-      entrypoint: postgresEntrypoint,
+      entrypoint: lazyServer((servers) => servers.postgresEntrypoint),
       gosu,
-      postgres,
-      psql,
-      createdb,
-      pg_isready: pgIsReady,
+      postgres: lazyServer((servers) => servers.postgres),
+      psql: lazyServer((servers) => servers.psql),
+      createdb: lazyServer((servers) => servers.createdb),
+      pg_isready: lazyServer((servers) => servers.pgIsReady),
     },
   }
 }
@@ -96,11 +90,11 @@ export function redisContents(tag: ImageTag): ImageContents {
     isComplete: true,
     variables: { REDIS_VERSION: tag.version },
     programs: {
-      entrypoint: redisEntrypoint,
+      entrypoint: lazyServer((servers) => servers.redisEntrypoint),
       gosu,
-      'redis-server': redisServer(tag.version),
-      'redis-sentinel': redisServer(tag.version),
-      'redis-cli': redisCli,
+      'redis-server': lazyServer((servers) => servers.redisServer(tag.version)),
+      'redis-sentinel': lazyServer((servers) => servers.redisServer(tag.version)),
+      'redis-cli': lazyServer((servers) => servers.redisCli),
     },
   }
 }
@@ -142,15 +136,15 @@ function mysqlContents(name: MysqlProduct['name'], tag: ImageTag): ImageContents
       ? { MYSQL_VERSION: `${tag.version}-1.el9`, MYSQL_MAJOR: tag.version.replace(/\.\d+$/, '') }
       : { MARIADB_VERSION: `1:${tag.version}+maria~ubu2404` },
     programs: {
-      entrypoint: mysqlEntrypoint(product),
+      entrypoint: lazyServer((servers) => servers.mysqlEntrypoint(product)),
       gosu,
-      [product.daemon]: mysqlServer(product),
+      [product.daemon]: lazyServer((servers) => servers.mysqlServer(product)),
 
-      mysql: mysqlClient,
-      mariadb: mysqlClient,
-      mysqladmin: mysqlAdmin,
-      'mariadb-admin': mysqlAdmin,
-      'healthcheck.sh': healthcheck,
+      mysql: lazyServer((servers) => servers.mysqlClient),
+      mariadb: lazyServer((servers) => servers.mysqlClient),
+      mysqladmin: lazyServer((servers) => servers.mysqlAdmin),
+      'mariadb-admin': lazyServer((servers) => servers.mysqlAdmin),
+      'healthcheck.sh': lazyServer((servers) => servers.healthcheck),
     },
   }
 }

@@ -3,12 +3,13 @@ import type { FileList } from '../../files/build'
 import { newDirectory, newProgram } from '../../files/node'
 import { hardwareOf } from '../../shell/hardware'
 import type { Process } from '../../shell/process'
-import { agnhost, runAgnhost } from '../agnhost/agnhost'
 import { alpine } from '../bases/alpine'
 import { programsIn, scratch } from '../bases/base'
 import { image, images } from '../define'
 import { textServer } from '../servers/small'
+import { lazyServer } from '../servers-module'
 
+const agnhost = lazyServer((servers) => servers.agnhost)
 const testUser = 'user-defined-in-image'
 const testGroup = 'group-defined-in-image'
 const agnhostUsers = [`${testUser}:x:1000:1000::/home/${testUser}:/bin/sh`]
@@ -97,7 +98,9 @@ export const kubernetesImages = [
     files: { server: newProgram('server') },
     cmd: ['/server'],
     isComplete: true,
-    programs: { server: (process) => runAgnhost(process, ['liveness']) },
+    programs: {
+      server: lazyServer((servers) => (process) => servers.runAgnhost(process, ['liveness'])),
+    },
   }),
   ...images(
     'registry.k8s.io/serve_hostname k8s.gcr.io/serve_hostname gcr.io/google_containers/serve_hostname',

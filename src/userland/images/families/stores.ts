@@ -6,8 +6,6 @@ import { emptyDirectories, programsIn } from '../bases/base'
 import { debian, ubuntu } from '../bases/debian'
 import { distroless } from '../bases/distroless'
 import { baseOf, derivedFrom, type ImageContents, type ImageTag, image, images } from '../define'
-import { mongoEntrypoint, numactl } from '../mongo/entrypoint'
-import { mongod, mongosh } from '../mongo/programs'
 import { elasticsearchHandler } from '../servers/elasticsearch'
 import { entrypointOf } from '../servers/entrypoint'
 import { etcd, etcdctl, etcdutl } from '../servers/etcd'
@@ -19,6 +17,7 @@ import { memcached } from '../servers/memcached'
 import { type PlainServerOptions, plainServer } from '../servers/plain'
 import { noInterfaceNote, standInResponse } from '../servers/stand-in-page'
 import { versionOnlyTool } from '../servers/version-only-tool'
+import { lazyServer } from '../servers-module'
 
 interface StoreOptions extends PlainServerOptions {
   readonly tools?: { readonly [name: string]: Program }
@@ -98,12 +97,12 @@ function mongo({ version }: ImageTag): ImageContents {
     volumes: ['/data/db', '/data/configdb'],
     isComplete: true,
     programs: {
-      entrypoint: mongoEntrypoint,
-      mongod: (process) => mongod(process, major),
-      mongosh,
-      mongo: mongosh,
+      entrypoint: lazyServer((servers) => servers.mongoEntrypoint),
+      mongod: lazyServer((servers) => (process) => servers.mongod(process, major)),
+      mongosh: lazyServer((servers) => servers.mongosh),
+      mongo: lazyServer((servers) => servers.mongosh),
       gosu,
-      numactl,
+      numactl: lazyServer((servers) => servers.numactl),
     },
   }
 }

@@ -1,0 +1,3 @@
+import { LazyModule } from '../../sim/lazy-module'
+
+export const administrationModule = new LazyModule(() => import('./programs'))
