@@ -111,8 +111,13 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   const busy = runs.busy ?? queuedAsBusy(request)
   const isApplying = busy?.action === 'apply'
   useEffect(() => {
+    if (!isApplying) return
     isApplyingStore(page).setState({ isApplying })
-    return () => isApplyingStore(page).setState({ isApplying: false })
+    return () => {
+      // The user now waits for the pods.
+      loadScheduleOf(page).noteInput()
+      isApplyingStore(page).setState({ isApplying: false })
+    }
   }, [isApplying])
   const isFirstExample = tabsStore.use((state) => isFirstText(activeTab(state).text))
   const hasGraphLink = useHasGraphLink({ isFirstExample, isReady, isBusy: busy !== undefined })

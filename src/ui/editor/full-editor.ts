@@ -31,9 +31,9 @@ export const scheduleFullEditor = perPage(async (page): Promise<void> => {
   const applying = isApplyingStore(page)
   const isDone = () => !applying.getState().isApplying
   // This job holds the schedule during an Apply. A hurry starts the next one beside it.
-  void loadScheduleOf(page).add('editor', () =>
-    waitFor([applying], isDone, AbortSignal.timeout(APPLY_WAIT_MS_MAX)),
-  )
+  void loadScheduleOf(page).add('editor', async () => {
+    if (!isDone()) await waitFor([applying], isDone, AbortSignal.timeout(APPLY_WAIT_MS_MAX))
+  })
   try {
     const full = await loadScheduleOf(page).add('editor', () => load(page))
     while (shownEditorStore(page).getState().shown?.editor.isInGesture?.())

@@ -36,11 +36,13 @@ export class LoadSchedule {
 
   constructor(ended: AbortSignal) {
     this.#ended = ended
-    const noteInput = () => {
-      this.#inputAtMs = performance.now()
-    }
     for (const type of INPUT_EVENTS)
-      addEventListener(type, noteInput, { capture: true, signal: ended })
+      addEventListener(type, () => this.noteInput(), { capture: true, signal: ended })
+  }
+
+  /** Call it also when an input that had to wait takes effect. */
+  noteInput(): void {
+    this.#inputAtMs = performance.now()
   }
 
   noteEngineLoaded(): void {
