@@ -35,8 +35,8 @@ function withEdits(home: UserFiles, edits: ChartSource['edits']): UserFiles {
 
 /** Undefined if the build fails or needs a download. The real command then prints the reason. */
 function build(files: UserFiles, directory: string): AppManifests['built'] {
-  // Without a network, kustomize only reads files and prints warnings, so it never waits.
-  const call = { env: { files }, *printError() {} } as unknown as Call
+  // Without a network, kustomize only reads files and flags and prints warnings, so it never waits.
+  const call = { env: { files }, flags: { text: () => '' }, *printError() {} } as unknown as Call
   try {
     const step = buildKustomization(call, directory).next()
     return step.done ? step.value : undefined
