@@ -21,6 +21,7 @@ import type { ActivityItem } from '../kinds/activity/item'
 import { type CurrentStatus, statusOf } from '../kinds/cluster/current-status'
 import { reportOf } from '../kinds/cluster/diagnosis'
 import { nodeId } from '../kinds/graph/node-id'
+import { lastCountStore } from '../kinds/workloads/counts'
 import { firstPictureTime } from '../session/moments/built-moments'
 import { pathOfReference, subjectOfPath } from '../session/objects/object-path'
 import { useSession } from '../session/owners/contexts'
@@ -47,6 +48,7 @@ export function ClusterOffers() {
   const spoilers = spoilersStore.use()
   const isPaused = useLab((lab) => lab?.speed === 0, [])
   const done = undoHistoryStore.use((state) => state.done)
+  const hasScaled = lastCountStore.use((state) => state.count !== undefined)
   const isReported =
     report && done && done.notice === notice?.id && !done.isEdit && report.action >= done.action
   const isWaiting = isPaused && !spoilers.isRestoring
@@ -60,7 +62,7 @@ export function ClusterOffers() {
         <Offer id="status" rank="guide" tone="plain" text={reason} isSilent />
       ) : (
         <>
-          <Suspense>{done && <ManifestOffer />}</Suspense>
+          <Suspense>{hasScaled && <ManifestOffer />}</Suspense>
           <LineOffers report={report} />
         </>
       )}

@@ -1,8 +1,13 @@
 // Changes a workload's replicas, or a bound of its autoscaler.
-import { askedCountsStore, type Count, countKey } from '../../kinds/workloads/counts'
+import {
+  askedCountsStore,
+  type Count,
+  countKey,
+  lastCountStore,
+} from '../../kinds/workloads/counts'
 import { subjectOf } from '../../session/objects/object-path'
 import type { Session } from '../../session/owners/session'
-import { perSession, sessionStore } from '../../session/owners/stores'
+import { perSession } from '../../session/owners/stores'
 import { notify } from '../../session/view/ui-state'
 import { inNamespace, kubectl } from '../kubectl'
 import { notifyDone, undoHistoryStore } from '../undo-history'
@@ -24,9 +29,6 @@ interface Burst {
 
 /** The latest burst of each count, by the object's UID and the field. */
 const burstsOf = perSession(() => new Map<string, Burst>())
-
-/** The count that the user has set last, with the notice that reported it. */
-export const lastCountStore = sessionStore<{ count?: Count; notice?: number }>(() => ({}))
 
 /** Runs `kubectl scale`, with an Undo that restores the previous replica count. */
 export async function scaleTo(session: Session, workload: Workload, to: number): Promise<void> {

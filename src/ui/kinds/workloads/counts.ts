@@ -21,6 +21,9 @@ export const countKey = ({ object, field }: Count): string => `${object.metadata
 /** The values that the user has asked for, and that are on their way to the API, by `countKey`. */
 export const askedCountsStore = sessionStore<Record<string, number | undefined>>(() => ({}))
 
+/** The count that the user has set last, with the notice that reported it. */
+export const lastCountStore = sessionStore<{ count?: Count; notice?: number }>(() => ({}))
+
 export function countTables(cluster: ClusterTables) {
   return {
     deployments: cluster.deployments,
