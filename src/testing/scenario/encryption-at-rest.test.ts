@@ -63,7 +63,6 @@ it('fails to read an object without its key', () => {
 it.each([
   ['{aescbc: {keys: [{name: a, secret: c2hvcnQ=}]}}', 'not of the expected length, got 5'],
   ['{aesgcm: {keys: [{name: a, secret: "<KEY>"}]}}', 'secrets must be base64 encoded'],
-  ['{kms: {}}', "Kubarium doesn't simulate the provider kms"],
   ['', 'Required value'],
 ])('rejects the providers [%s]', (providers, error) => {
   expect(parseEncryptionConfiguration(path, configuration(providers))).toContain(error)
@@ -74,4 +73,11 @@ it('matches resources by group', () => {
   const names = ['deployments', 'zoo.example/pandas', 'secrets']
   const keys = names.flatMap((name) => keysFor(rules, `/registry/${name}/`))
   expect(keys).toEqual(['key', 'key', 'identity'])
+})
+
+it('refuses the provider kms as a gap', () => {
+  expect(parseEncryptionConfiguration(path, configuration('{kms: {}}'))).toMatchObject({
+    handling: 'refused',
+    notice: expect.stringContaining("Kubarium doesn't simulate the provider kms"),
+  })
 })
