@@ -41,6 +41,7 @@ export function createPlainEditor({
     const offset = offsetOf(area.value, next.cursor.line, next.cursor.column)
     area.setSelectionRange(offset, offset)
     area.scrollTop = next.cursor.scrollTop
+    reveal(next.cursor.line)
   }
   show(tab)
   return {
