@@ -1,5 +1,6 @@
 // Orders the loading of the page's large parts, so that none delays what the user is waiting for.
 import { useEffect, useState } from 'react'
+import { packagedLesson } from '../../base/modes/scorm-mode'
 import { usePage } from '../owners/contexts'
 import type { Page } from '../owners/page'
 import { perPage } from '../owners/stores'
@@ -95,9 +96,12 @@ const whenIdle = (): Promise<unknown> =>
     else requestIdleCallback(resolve, { timeout: IDLE_WAIT_MS_MAX })
   })
 
-export const loadScheduleOf: (page: Page) => LoadSchedule = perPage(
-  (page) => new LoadSchedule(page.ended),
-)
+export const loadScheduleOf: (page: Page) => LoadSchedule = perPage((page) => {
+  const schedule = new LoadSchedule(page.ended)
+  // A learning platform can withhold a package's files at any time, so nothing may wait.
+  if (packagedLesson()) for (const part of parts) schedule.hurry(part)
+  return schedule
+})
 
 /** Preloads a lazy component in its part's turn. Returns whether it has loaded, or `isNeeded`. */
 export function useScheduled(
