@@ -13,7 +13,7 @@ import { paletteStore } from '../palette/palette-state'
 import { isRunLink } from '../runs/link'
 import { supported, supports } from '../session/capabilities'
 import { downloadPromptsStore } from '../session/downloads/prompts'
-import { useScheduled } from '../session/engine/load-schedule'
+import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage, useSession } from '../session/owners/contexts'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { dialogStore, uiStore } from '../session/view/ui-state'
@@ -77,11 +77,12 @@ export default function Overlays() {
   )
 }
 
-/** Whether the dialogs have had their turn, or a menu, a dialog or a shared link was opened before that. */
+/** Whether the engine has loaded, or a menu, a dialog or a shared link was opened before that. */
 function useNeedsDialogs(): boolean {
+  const isEngineLoaded = useIsEngineLoaded()
   const hasMenu = uiStore.use(({ menu }) => Boolean(menu))
   const isOpen = dialogStore.use(({ dialog }) => Boolean(dialog)) || hasMenu
   const hasActionDialog = actionDialogStore.use(({ dialog }) => Boolean(dialog))
   const [hadRunLink] = useState(() => isRunLink(location.hash))
-  return useScheduled('dialogs', DialogLayer, isOpen || hasActionDialog || hadRunLink)
+  return isEngineLoaded || isOpen || hasActionDialog || hadRunLink
 }

@@ -37,15 +37,15 @@ it('loads one part at a time in its order, after the engine', async () => {
 })
 
 it('leaves an early click a third of the time that the engine took, unless an action needs the part', async () => {
-  const { schedule, started } = scheduleOf('editor', 'dialogs')
+  const { schedule, started } = scheduleOf('editor', 'details')
   window.dispatchEvent(new Event('click'))
   await vi.advanceTimersByTimeAsync(15_000)
   schedule.noteEngineLoaded()
   await vi.advanceTimersByTimeAsync(4_900)
-  schedule.hurry('dialogs')
-  expect(started).toEqual(['dialogs'])
+  schedule.hurry('details')
+  expect(started).toEqual(['details'])
   await vi.advanceTimersByTimeAsync(200)
-  expect(started).toEqual(['dialogs', 'editor'])
+  expect(started).toEqual(['details', 'editor'])
 })
 
 it('goes on after a part has failed', async () => {

@@ -6,7 +6,7 @@ import type { Page } from '../owners/page'
 import { perPage } from '../owners/stores'
 
 /** The parts that can wait, in the order in which they load. */
-const parts = ['editor', 'drafts', 'dialogs', 'details', 'schema', 'offline'] as const
+const parts = ['editor', 'drafts', 'details', 'schema', 'offline'] as const
 
 export type Part = (typeof parts)[number]
 
@@ -103,12 +103,8 @@ export const loadScheduleOf: (page: Page) => LoadSchedule = perPage((page) => {
   return schedule
 })
 
-/** Preloads a lazy component in its part's turn. Returns whether it has loaded, or `isNeeded`. */
-export function useScheduled(
-  part: Part,
-  component: { preload(): Promise<void> },
-  isNeeded = false,
-): boolean {
+/** Preloads a lazy component in its part's turn. Returns whether it has loaded. */
+export function useScheduled(part: Part, component: { preload(): Promise<void> }): boolean {
   const page = usePage()
   const [isLoaded, setIsLoaded] = useState(false)
   useEffect(() => {
@@ -116,5 +112,5 @@ export function useScheduled(
       .add(part, component.preload)
       .then(() => setIsLoaded(true))
   }, [part, component])
-  return isLoaded || isNeeded
+  return isLoaded
 }
