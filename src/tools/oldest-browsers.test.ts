@@ -20,6 +20,7 @@ const exceptions = [
   '.queryPermission src/ui/app/class/record/record-backup.ts',
   '.createWritable src/ui/app/class/record/record-backup.ts',
   'setImmediate src/hosts/engine/macrotasks.ts',
+  'requestIdleCallback src/ui/session/engine/load-schedule.ts',
 ]
 
 /** An early version with a smaller defect counts, such as a timeout that has the wrong error name. */

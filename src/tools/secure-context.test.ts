@@ -16,7 +16,8 @@ const sources = fs
  */
 it.each([
   ['navigator.clipboard.', ['ui/base/sharing/clipboard.ts']],
-  ['navigator.locks.', []],
+  // These run only with a service worker, which needs a secure context too.
+  ['navigator.locks.', ['ui/app/offline/offline.worker.ts', 'ui/app/offline/versions.ts']],
   ['navigator.storage.', []],
   ['crypto.randomUUID(', []],
   ['crypto.subtle.', []],
