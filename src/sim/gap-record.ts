@@ -8,7 +8,7 @@ export const gapEntriesMax = 2_000
 /** A name or a notice may quote the user's text, such as a whole query. */
 export const gapTextLengthMax = 500
 
-export interface GapPlace {
+export interface GapLocation {
   readonly machine: string
   /** The first pod whose container reached the gap, as `namespace/name`. Undefined outside pods. */
   readonly pod?: string | undefined
@@ -16,7 +16,7 @@ export interface GapPlace {
   readonly image?: string | undefined
 }
 
-export interface GapEntry extends Gap, GapPlace {
+export interface GapEntry extends Gap, GapLocation {
   /** The user's action that led there. Undefined if it follows from none. */
   readonly action: ActionId | undefined
   readonly count: number
@@ -44,7 +44,7 @@ export class GapRecord {
   }
 
   /** Records a gap for the action of the running code, and returns its notice. */
-  add(gap: Gap, place: GapPlace): string {
+  add(gap: Gap, place: GapLocation): string {
     const action = this.#sources.currentAction()
     const name = gap.name.slice(0, gapTextLengthMax)
     const key = `${action} ${gap.handling} ${gap.kind} ${place.image ?? place.machine} ${name}`

@@ -46,7 +46,7 @@ export class Ledger {
     })
   }
 
-  /** Call it when another cluster takes over, because that numbers its actions anew. */
+  /** Call this after switching to a new cluster, whose action numbers start again at 1. */
   forgetActions(): void {
     this.#byAction.clear()
   }

@@ -90,7 +90,7 @@ export const instructions: { readonly [name: string]: InstructionHandler } = {
     return undefined
   },
   EXPOSE(stage, { text }) {
-    // Of a range, only the ends count.
+    // For a port range, this keeps only the first and the last port.
     const ports = splitDockerfileWords(text, stage.variables).flatMap((word) =>
       word
         .replace(/\/(tcp|udp|sctp)$/i, '')

@@ -41,7 +41,7 @@ export class LoadSchedule {
       addEventListener(type, () => this.noteInput(), { capture: true, signal: ended })
   }
 
-  /** Call it also when an input that had to wait takes effect. */
+  /** Restarts the pause. Also call this when a queued input takes effect. */
   noteInput(): void {
     this.#inputAtMs = performance.now()
   }
