@@ -116,6 +116,44 @@ describe('redis', () => {
     expect(cli('get a')).toBe('2\n')
   })
 
+  const bad = 'Bad directive or wrong number of arguments'
+  it.each([
+    ['7', 'maxmemory: 3mb', bad],
+    ['7', 'nosuchthing yes', bad],
+    ['8', 'apendonly yes', bad],
+    ['7', 'port=6380', bad],
+    ['7', 'port abc', "argument couldn't be parsed into an integer"],
+    ['7', 'port 70000', 'argument must be between 0 and 65535 inclusive'],
+    ['7', 'appendonly true', "argument must be 'yes' or 'no'"],
+    ['7', 'appendfsync often', 'argument(s) must be one of the following: everysec, always, no'],
+    ['7', 'maxmemory 3 mb', 'wrong number of arguments'],
+    ['7', 'save 60', 'Invalid save parameters'],
+    ['7', 'replicaof db abc', 'Invalid master port'],
+    ['7', 'dir /missing', 'No such file or directory'],
+  ])('%s exits at `%s`, in a file or as a flag', (tag, line, reason) => {
+    const c = newComputer('redis', tag)
+    c.computer.files.for(root).write('/r.conf', `# Tuning\n\n${line}\n`)
+    const fromFile = c.run(['redis-server', '/r.conf'])
+    expect(fromFile.code).toBe(1)
+    expect(fromFile.stdout).toMatch(/^\n\*\*\* FATAL CONFIG FILE ERROR \(Redis [\d.]+\) \*\*\*\n/)
+    expect(fromFile.stdout).toContain(`file, at line 3\n>>> '${line}'\n${reason}\n`)
+    const fromFlag = c.run(['redis-server', ...`--${line}`.split(' ')])
+    expect([fromFlag.code, fromFlag.stdout.split('\n').at(-2)]).toEqual([1, reason])
+  })
+
+  it.each([
+    ['7', 'lazyfree-lazy-expire'],
+    ['8', 'dual-channel-replication-enabled'],
+  ])("%s starts with %s, and logs that it isn't simulated", (tag, name) => {
+    const c = newComputer('redis', tag)
+    const redis = c.boot(['redis-server', '--save', `--${name}`, 'yes', '--MaxMemory 1MB'])
+    expect(redis.stdout).toContain(name)
+    expect(c.run(['redis-cli', 'config', 'get', 'maxmemory']).stdout).toBe('maxmemory\n1048576\n')
+    expect(c.run(['redis-cli', 'config', 'set', 'maxmemry', '1']).stdout).toContain(
+      'Unknown option',
+    )
+  })
+
   it('requires authentication if requirepass is set', () => {
     const c = newComputer('redis', '7')
     c.boot(['redis-server', '--requirepass', 'x'])

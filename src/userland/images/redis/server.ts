@@ -1,7 +1,6 @@
 import { ignoredOptions } from '../../../api/machinery/not-simulated'
 import { Future, type Task } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
-import { textOf } from '../../../std/bytes'
 import { type Gap, refusedGap } from '../../../std/gap'
 import { globMatcher } from '../../../std/regex/glob'
 import { errorText } from '../../files/errno'
@@ -16,6 +15,8 @@ import { Server, simulateStartup } from '../servers/server'
 import { Sessions } from '../servers/sessions'
 import { dayFirstTime } from '../servers/times'
 import { bindSocket } from '../servers/unix-socket'
+import { Configuration } from './configuration'
+import { badDirective, parseDirective } from './directives'
 import { emptyBytes, Memory } from './memory'
 import { Persistence } from './persistence'
 import { encodeResp, parseRespCommand, type Reply, splitRedisArgs } from './resp'
@@ -27,79 +28,8 @@ import { hasCommand, isWriteCommand, RedisStore } from './store'
  */
 const commandBytesMax = 1_048_576
 
-const defaultSettings: { readonly [name: string]: string } = {
-  appendonly: 'no',
-  bind: '* -::*',
-  databases: '16',
-  dbfilename: 'dump.rdb',
-  maxclients: '10000',
-  maxmemory: '0',
-  'maxmemory-policy': 'noeviction',
-  port: '6379',
-  requirepass: '',
-  save: '3600 1 300 100 60 10000',
-  'stop-writes-on-bgsave-error': 'yes',
-  'tcp-keepalive': '300',
-  timeout: '0',
-}
-
 /** Matches the write commands that can't add data, which run even above `maxmemory`. */
 const freeingCommand = /^(h?del|expire|flush(all|db)|[lr]pop|persist|pexpireat|rename|srem)$/i
-
-/** Converts a size to bytes: `2mb` is 2097152, and `2m` is 2000000. Undefined if it is no size. */
-function toBytes(value: string): string | undefined {
-  const [, number, unit = '', binary] = /^(\d+)([kmg])?(b)?$/.exec(value.toLowerCase()) ?? []
-  const factor = (binary ? 1_024 : 1_000) ** ['', 'k', 'm', 'g'].indexOf(unit)
-  return number && `${Number(number) * factor}`
-}
-
-/**
- * Reads redis-server's settings from its configuration file and then from its flags, which take
- * precedence. Returns an error message if the file can't be read, or a value is invalid.
- */
-function readSettings(process: Process): Map<string, string> | string {
-  const settings = new Map(Object.entries({ ...defaultSettings, dir: process.files.cwd }))
-  // Sentinel isn't simulated: an ordinary server on its port logs that the mode has no effect.
-  if (process.args.some((arg) => /^(--|(.*\/)?redis-)sentinel$/.test(arg)))
-    settings.set('port', '26379').set('sentinel', '')
-  let savePoints = ''
-  let error: string | undefined
-  const loadedPaths = new Set<string>()
-  const load = (path: string) => {
-    if (loadedPaths.has(path)) return
-    loadedPaths.add(path)
-    const read = process.files.read(path)
-    if (!read.ok)
-      error ??= `Fatal error, can't open config file '${path}': ${errorText(read.error)}`
-    for (const line of read.ok ? textOf(read.value).split('\n') : []) {
-      if (/^\s*[\w-]+\s/.test(line)) put(splitRedisArgs(line))
-    }
-  }
-  const put = ([name = '', ...values]: readonly string[]): void => {
-    const value = values.join(' ')
-    if (values.length === 0 && name !== 'save' && Object.hasOwn(defaultSettings, name))
-      error ??= `\n*** FATAL CONFIG FILE ERROR ***\n>>> '${name}'\nwrong number of arguments`
-    const parsed = name === 'maxmemory' ? toBytes(value) : value
-    if (parsed === undefined)
-      error ??= `\n*** FATAL CONFIG FILE ERROR ***\n>>> '${name} "${value}"'\n${sizeError}`
-    if (name === 'include') {
-      load(value)
-      return
-    }
-    const key = { slaveof: 'replicaof' }[name] ?? name
-    // Each `save` directive adds save points, and an empty one removes them all.
-    if (key === 'save') savePoints = /\d/.test(value) ? `${savePoints} ${value}`.trim() : ''
-    settings.set(key, key === 'save' ? savePoints : (parsed ?? ''))
-  }
-  const args = process.args.slice(1)
-  if (args[0] !== undefined && !args[0].startsWith('--')) load(args.shift() as string)
-  for (let index = 0; index < args.length; ) {
-    const argv = [(args[index++] as string).replace(/^--/, '')]
-    while (index < args.length && !args[index]?.startsWith('--')) argv.push(args[index++] as string)
-    put(argv.flatMap((word) => word.split(' ')))
-  }
-  return error ?? settings
-}
 
 /** Matches the names of the real server's commands, by family, for those that the store lacks. */
 const otherCommands =
@@ -123,9 +53,17 @@ export function redisServer(version: string) {
       )
       return 0
     }
-    const settings = readSettings(process)
     const formatLog = (level: string, text: string, role = 'M') =>
       logLine(process, level, text).replace(':M', `:${role}`)
+    const configuration = new Configuration(process, version)
+    const failure = configuration.load()
+    if (failure) {
+      yield* process.print(
+        'logged' in failure ? formatLog('#', failure.logged, 'C') : failure.report,
+      )
+      return 1
+    }
+    const { settings } = configuration
     yield* process.print(formatLog('*', 'oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo', 'C'))
     yield* process.print(
       formatLog(
@@ -134,10 +72,6 @@ export function redisServer(version: string) {
         'C',
       ),
     )
-    if (typeof settings === 'string') {
-      yield* process.print(formatLog('#', settings, 'C'))
-      return 1
-    }
     yield* process.print(formatLog('*', 'Configuration loaded', 'C'))
     const gap = settingsGap([...settings])
     if (gap) yield* process.print(formatLog('#', process.computer.recordGap(gap), 'C'))
@@ -280,7 +214,7 @@ class Redis {
     this.#memory.charge()
     if (serverReply !== 'none') return encodeResp(serverReply)
     const primary = this.#settings.get('replicaof')
-    if (primary && primary !== 'no one') {
+    if (primary) {
       if (isWriteCommand(name))
         return encodeResp({ error: "READONLY You can't write against a read only replica." })
       return this.#readFromPrimary(primary, argv)
@@ -402,9 +336,8 @@ class Redis {
 
   #config([verb = '', name = '', value = '', ...rest]: readonly string[]): Reply {
     if (verb.toLowerCase() === 'set') {
-      const parsed = name === 'maxmemory' ? toBytes(value) : value
-      const error = `ERR CONFIG SET failed (possibly related to argument '${name}') - ${sizeError}`
-      if (parsed === undefined) return { error }
+      const parsed = parseDirective(name.toLowerCase(), [value], this.#version)
+      if (typeof parsed !== 'string') return { error: configSetError(name, parsed.error) }
       this.#settings.set(name, parsed)
       const gap = settingsGap([[name, value]])
       if (gap) this.log('#', this.#server.process.computer.recordGap(gap))
@@ -464,7 +397,12 @@ class Redis {
   }
 }
 
-const sizeError = 'argument must be a memory value'
+function configSetError(name: string, reason: string): string {
+  return reason === badDirective
+    ? `ERR Unknown option or number of arguments for CONFIG SET - '${name}'`
+    : `ERR CONFIG SET failed (possibly related to argument '${name}') - ${reason}`
+}
+
 const clientsMax = 1_000
 const primaryDownError =
   "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'."
