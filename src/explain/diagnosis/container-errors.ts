@@ -2,7 +2,8 @@
 
 import type { ContainerStatus } from '../../api/generated/core-v1'
 import { registryTrouble } from '../../lab/commands/registries'
-import type { Cause, PullProblem } from '../../lab/diagnosis/causes'
+import type { Cause } from '../../lab/diagnosis/causes'
+import type { PullProblem } from '../../lab/diagnosis/container-causes'
 
 const pullErrors = ['ErrImagePull', 'ImagePullBackOff', 'InvalidImageName', 'ErrImageNeverPull']
 

@@ -1,0 +1,145 @@
+// The causes that begin in one container of a pod.
+
+import { formatCount } from '../explanations/words'
+import { type Logged, logText, quote, type Table, type Words } from './wording'
+
+type In = { readonly container: string }
+
+export type PullProblem = 'absent' | 'denied' | 'invalid' | 'noHost' | 'never' | 'other'
+
+const pullTexts: { readonly [problem in PullProblem]: (image: string) => Words } = {
+  absent: (image) => ['image not found', `No registry has the image ${image}.`],
+  denied: (image) => ['image not found', `The image ${image} doesn't exist, or needs a password.`],
+  invalid: (image) => ['invalid image name', `${image} isn't a valid image name.`],
+  noHost: (image) => ['no such registry', `The registry of ${image} doesn't exist.`],
+  never: (image) => [
+    'image not on node',
+    `${image} isn't on the node, and imagePullPolicy forbids pulling it.`,
+  ],
+  other: (image) => ['pull fails', `${image} can't be pulled.`],
+}
+
+type ProbeFigures = In & {
+  readonly probe: 'readiness' | 'liveness' | 'startup'
+  /** Continues the sentence, such as `, which gets the status 404 for /healthz`. Can be empty. */
+  readonly detail: string
+}
+
+export const containerCauses = {
+  image: ({ image, problem }: { image: string; problem: PullProblem }) => pullTexts[problem](image),
+  localImage: ({ image, advice }: { image: string; advice: string }) => [
+    'image not on node',
+    `${image} is on your computer, but not on the node. ${advice}`,
+  ],
+  alwaysPulls: ({ image }: { image: string }) => [
+    'image not in registry',
+    `${image} is on the node, but imagePullPolicy Always, the default for :latest, needs it in a registry. Set IfNotPresent.`,
+  ],
+  /** `outage` is a clause such as `its registry is down`. */
+  registry: ({ image, outage }: { image: string; outage: string }) => [
+    'pull fails',
+    `${image} can't be pulled, because ${outage}.`,
+  ],
+  noProgram: ({ image, program }: { image: string; program: string }) => [
+    `no ${program}`,
+    `The image ${image} has no program ${program}.`,
+  ],
+  runsAsRoot: ({ container, user }: In & { user: string }) => [
+    'runAsNonRoot violated',
+    user === ''
+      ? `Container ${container} would run as root, which runAsNonRoot forbids.`
+      : `runAsNonRoot needs a numeric user, but the user of container ${container} is ${user}.`,
+  ],
+  cannotStart: ({ message }: { message: string }) => [
+    "can't start",
+    `The pod can't start, and its kubelet reports ${quote(message)}.`,
+  ],
+  jobKeepsRunning: ({ container, other }: In & { other: string }) => [
+    'never finishes',
+    `Container ${other} has ended, but the pod doesn't end while ${container} runs. A sidecar belongs in initContainers, with restartPolicy Always.`,
+  ],
+  hookFails: ({ container }: In) => [
+    'postStart fails',
+    `The postStart hook of container ${container} fails, so the kubelet kills it.`,
+  ],
+  outOfMemory: ({ container, limit }: In & { limit: string | undefined }) => [
+    'OOMKilled',
+    `Container ${container} ${limit ? `uses more memory than its limit of ${limit}` : 'runs out of memory'}, so it is killed.`,
+  ],
+  crashesBecause: ({ container, reason, fix }: In & { reason: string; fix: string }) => [
+    'crashing',
+    `Container ${container} crashes because ${reason}. ${fix}`,
+  ],
+  crashes: (crash: In & Logged & { exitCode: number; isRepeated: boolean }, when: string) => [
+    'crashing',
+    crash.isRepeated
+      ? `Container ${crash.container} keeps ending with exit code ${crash.exitCode}.${logText(crash.logLine) || ' Its log may show why.'}`
+      : `Container ${crash.container} ended with exit code ${crash.exitCode}, and gets another try${when}.`,
+  ],
+  commandEnds: ({ container, exitCode, logLine }: In & Logged & { exitCode: number }) => [
+    `exits with ${exitCode}`,
+    `The command of container ${container} ends with exit code ${exitCode}${exitCode === 0 ? ', so the kubelet keeps restarting it (restartPolicy: Always)' : ''}.${logText(logLine)}`,
+  ],
+  /** The cause is gone, or was a single event. */
+  retrying: ({ what }: { what: string }, when: string) => [
+    'retrying',
+    `Kubernetes tries again to ${what}${when}.`,
+  ],
+  probeFails: ({ container, probe, detail }: ProbeFigures) => [
+    `${probe} probe fails`,
+    `Container ${container} fails its ${probe} probe${detail}.${probe === 'readiness' ? '' : ' The kubelet kills it for that.'}`,
+  ],
+  /** A remark. */
+  livenessFails: (probe: { workload: string; detail: string; threshold: number }) => [
+    'liveness probe fails',
+    `A container of ${probe.workload} fails its liveness probe${probe.detail}, and is killed after ${formatCount(probe.threshold, 'failure')} in a row.`,
+  ],
+  /** `withNewline` is the variable whose value ends in one. */
+  loginRefused: (
+    login: In & { host: string; message: string; withNewline: string | undefined },
+  ) => [
+    'login refused',
+    `${login.host} refused the latest login of container ${login.container} with ${quote(login.message)}.${login.withNewline ? ` ${login.withNewline} ends in a newline.` : ''}`,
+  ],
+  /** A remark. */
+  rootPasswordNewline: ({ workload }: { workload: string }) => [
+    'newline in password',
+    `The root password of ${workload} ends in a newline, with which MongoDB creates no root user. Encode passwords with echo -n.`,
+  ],
+  /** A remark. `hidden` is the path of a mount that the image's own, deeper `VOLUME` covers. */
+  dataOffVolume: (data: {
+    workload: string
+    path: string
+    volume: string
+    hidden: string | undefined
+  }) => [
+    'data not on volume',
+    `The data of ${data.workload} is lost with its pod, because ${data.path} isn't on volume ${data.volume}.${data.hidden ? ` The image's own VOLUME covers that part of ${data.hidden}.` : ''}`,
+  ],
+  /** `holder` is a variable's name, `command` or `args`, and `reason` a clause. */
+  unexpanded: (text: { reference: string; holder: string; reason: string }) => [
+    'variable not expanded',
+    `${text.reference} in ${text.holder} isn't expanded, because ${text.reason}.`,
+  ],
+  probeDelay: ({ container, probe }: Omit<ProbeFigures, 'detail'>, when: string) => [
+    'starting',
+    `The ${probe} probe of container ${container} first runs${when}.`,
+  ],
+  probing: ({ container, probe }: Omit<ProbeFigures, 'detail'>) => [
+    'not ready yet',
+    `Container ${container} has yet to pass its ${probe} probe.`,
+  ],
+  /** `condition` is the command that its loop repeats. */
+  initializing: ({
+    container,
+    condition,
+    logLine,
+  }: In & Logged & { condition?: string | undefined }) => [
+    'initializing',
+    `Init container ${container} ${condition ? `still waits for ${quote(condition)}` : "hasn't finished"}.${logText(logLine)}`,
+  ],
+  readinessGate: ({ condition }: { condition: string }) => [
+    'readiness gate',
+    `Nothing has set the condition ${condition}, which is a readiness gate.`,
+  ],
+} as const satisfies Table

@@ -1,0 +1,95 @@
+// The causes of the control plane's entry, and of DNS.
+
+import { capitalize, formatCount, formatList, pluralize } from '../explanations/words'
+import { type Names, names, quote, type Table } from './wording'
+
+const be = (all: Names) => pluralize(all.length, 'is')
+
+type QuorumFigures = {
+  readonly members: number
+  readonly votes: number
+  /** `master` or `etcd machine`. */
+  readonly noun: string
+  readonly off: Names
+  readonly starting: Names
+  /** The machines that are on, but whose etcd doesn't run. */
+  readonly stopped: Names
+}
+
+function noQuorumText({ members, votes, noun, off, starting, stopped }: QuorumFigures): string {
+  const needed = Math.floor(members / 2) + 1
+  const reasons = [
+    off.length > 0 && `${off.length} of ${formatCount(members, noun)} ${be(off)} off`,
+    starting.length > 0 && `${names(starting, noun)} ${be(starting)} still starting`,
+    stopped.length > 0 && `etcd isn't running on ${names(stopped, noun)}`,
+    members - off.length - starting.length - stopped.length >= needed &&
+      'No side of the network has a majority',
+  ].filter((reason) => reason !== false)
+  const reason = formatList(reasons.map((text, i) => (i > 0 ? text.replace(/^No/, 'no') : text)))
+  if (members === 1) return `${reason}, so nothing can be changed.`
+  return `${reason}, so etcd has no quorum (${votes} left, ${needed} needed) and nothing can be changed.`
+}
+
+export const controlPlaneCauses = {
+  mastersOff: ({ count, stoppedPods }: { count: number; stoppedPods?: 'own' | 'all' }) => [
+    'masters off',
+    stoppedPods === 'all'
+      ? `${count === 1 ? 'The only node is' : 'All nodes are'} off, so the control plane and all pods have stopped.`
+      : `${count === 1 ? 'The master is' : 'All masters are'} off. Pods ${stoppedPods ? 'on other nodes ' : ''}keep running, but nothing replaces them.`,
+  ],
+  mastersReset: () => [
+    'masters reset',
+    'Every master was reset. Run kubeadm init on one to create a new cluster.',
+  ],
+  noQuorum: (figures: QuorumFigures) => ['no quorum', noQuorumText(figures)],
+  /** A remark. */
+  quorumKept: ({ votes, members }: { votes: number; members: number }) => [
+    `${votes} of ${members} members`,
+    `etcd still has a quorum (${votes} of ${members} members are connected).`,
+  ],
+  electing: () => ['electing', 'etcd is electing a leader.'],
+  etcdFull: () => [
+    'etcd is full',
+    'etcd has exceeded its space quota, so it accepts only reads and deletions.',
+  ],
+  balancerDown: ({ how }: { how: 'off' | 'starting' | 'cut off' }) => [
+    'API unreachable',
+    `The load balancer is ${how}, so clients and workers can't reach the masters.`,
+  ],
+  noApiServer: ({ isStarting }: { isStarting: boolean }) => [
+    'no API server',
+    isStarting ? 'No API server is ready yet.' : 'No API server is running with access to etcd.',
+  ],
+  apiSilent: ({ message }: { message?: string | undefined }) => [
+    'API unreachable',
+    message
+      ? `The API fails with ${quote(message)}.`
+      : 'Clients are still reconnecting to the API.',
+  ],
+  certificateExpired: () => [
+    'certificate expired',
+    "The API server's certificate has expired, so kubectl and the components refuse to connect.",
+  ],
+  clientCutOff: ({ master }: { master?: string }) => [
+    'API unreachable',
+    `Your computer is cut off from ${master ?? 'the load balancer'}.`,
+  ],
+  /** `roles` are `the controller manager` and `the scheduler`. */
+  takeover: ({ roles, hasStandby }: { roles: Names; hasStandby: boolean }, when: string) => [
+    'taking over',
+    `${capitalize(formatList(roles))} ${pluralize(roles.length, 'has')} no leader. ${hasStandby ? 'A standby' : 'The restarted process'} takes over after the old Lease expires${when}.`,
+  ],
+  noLeader: ({ roles }: { roles: Names }) => [
+    'no leader',
+    `No working master runs ${formatList(roles)}.`,
+  ],
+  noLease: ({ roles }: { roles: Names }) => [
+    'no leader',
+    `${capitalize(formatList(roles))} can't get a leader Lease.`,
+  ],
+  controllerOff: ({ controller }: { controller: string }) => [
+    'controller off',
+    `The controller manager's flag --controllers turns the ${controller} controller off.`,
+  ],
+  noDns: () => ['no DNS', "DNS has no pods, so pods can't resolve any name."],
+} as const satisfies Table

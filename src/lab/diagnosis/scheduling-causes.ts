@@ -1,0 +1,71 @@
+// The causes of a pod that has no node.
+
+import { formatCount, formatList } from '../explanations/words'
+import { type Names, names, type Table, type Words } from './wording'
+
+/** What keeps a pod off a node, as the predicates for one node and for several. */
+const obstacles = {
+  cordoned: ['is cordoned', 'are cordoned'],
+  unavailable: ['is unavailable', 'are unavailable'],
+  labels: ['has other labels', 'have other labels'],
+  taint: ['has a taint', 'have a taint'],
+  volume: ["can't reach the volume", "can't reach the volume"],
+  room: ['has no room', 'have no room'],
+  port: ['has the host port in use', 'have the host port in use'],
+  placement: ['would break a placement rule', 'would break a placement rule'],
+} as const
+export type Obstacle = keyof typeof obstacles
+type Rejected = { readonly machines: Names; readonly why: Obstacle }
+
+/** `others` are the remaining nodes, of which several with one obstacle are only counted. */
+function needsNodeText({
+  count,
+  others,
+  ...first
+}: Rejected & { count: number; others: readonly Rejected[] }): Words {
+  const clauses = [first, ...others].map(({ machines, why }, index) => {
+    const isPlural = machines.length > 1
+    const subject =
+      isPlural && index > 0 ? formatCount(machines.length, 'node') : names(machines, 'node')
+    return `${subject} ${obstacles[why][Number(isPlural)]}`
+  })
+  const reasons = clauses.length === 2 ? clauses.join(', and ') : formatList(clauses)
+  return [
+    `node ${first.why}`,
+    `${count > 1 ? `${count} pods are` : 'The pod is'} Pending because ${reasons}.`,
+  ]
+}
+
+export const schedulingCauses = {
+  scheduling: ({ pod }: { pod: string }) => ['Pending', `${pod} waits for the scheduler.`],
+  awaitsRoom: ({ pod, what }: { pod: string; what: string }) => [
+    'Pending',
+    `${pod} is Pending until ${what}.`,
+  ],
+  gated: ({ gate }: { gate: string }) => [
+    'SchedulingGated',
+    `The scheduling gate ${gate} holds the pod back.`,
+  ],
+  noScheduler: ({ name }: { name: string }) => [
+    'no such scheduler',
+    `No scheduler with the name ${name} has taken the pod.`,
+  ],
+  tooLittle: (need: { resource: string; requested: string; free: string }) => [
+    `asks too much ${need.resource}`,
+    `A pod's request for ${need.resource} is ${need.requested}, but no node that it can use has more than ${need.free} left.`,
+  ],
+  noNodeLabel: ({ label }: { label: string }) => [
+    'no node matches',
+    `No node that takes pods has the label ${label}.`,
+  ],
+  tainted: ({ machines, taint }: { machines: Names; taint: string }) => [
+    'taint not tolerated',
+    `The pod fits only on ${names(machines, 'node')}, but doesn't tolerate the taint ${taint}.`,
+  ],
+  needsNode: needsNodeText,
+  /** `reasons` is a clause such as `3 nodes have its port in use`. */
+  unschedulable: ({ reasons }: { reasons: string }) => [
+    'no node fits',
+    `The pod is Pending because ${reasons}.`,
+  ],
+} as const satisfies Table

@@ -1,0 +1,133 @@
+// The causes that concern a workload's pods as a whole.
+
+import { formatCount, pluralize } from '../explanations/words'
+import { type Logged, logText, type Names, names, type On, quote, type Table } from './wording'
+
+/** What becomes of the pods on a machine that is down. */
+export type Fate =
+  | 'unnoticed'
+  | 'untainted'
+  | 'replaced'
+  | 'replacedUnlessHeard'
+  | 'evicted'
+  | 'returning'
+  | 'stopping'
+  | 'noControlPlane'
+  | 'noWorker'
+  | 'notEvicted'
+  | 'stillHeard'
+  | 'tolerated'
+  | 'unconfirmed'
+  | 'tied'
+  | 'noController'
+
+type LostFigures = {
+  readonly count: number
+  readonly wanted: number
+  readonly machines: Names
+  /** Whether their containers still run, as on a machine that is only cut off. */
+  readonly isRunning: boolean
+  /** True if they run, and can still serve, while their kubelet doesn't. */
+  readonly lacksKubelet?: boolean
+  readonly fate: Fate
+  /** True if another pod isn't ready either, so that “1 of 3” would mislead. */
+  readonly hasOtherTrouble?: boolean
+  /** True if their deadlines differ, so that the wait is only that of the first. */
+  readonly isStaggered?: boolean
+}
+
+function lostText(figures: LostFigures, first: string): string {
+  const { count, wanted, machines, isRunning, fate, isStaggered } = figures
+  const when = first && isStaggered ? `, starting${first}` : first
+  const where = names(machines, 'node')
+  // A DaemonSet stops wanting a lost pod, so its total would differ from its card's.
+  const isShare = !figures.hasOtherTrouble && fate !== 'tied'
+  const some = isShare ? `${count} of ${Math.max(count, wanted)} pods` : formatCount(count, 'pod')
+  const which = wanted === 1 && count === 1 ? 'The pod' : some
+  const state = figures.lacksKubelet ? 'running without a kubelet' : 'out of reach'
+  const lost = `${which} ${pluralize(count, 'is')} ${isRunning ? state : 'lost'} on ${where}`
+  const them = count === 1 ? 'it' : 'them'
+  const texts: { readonly [key in Fate]: string } = {
+    unnoticed: `${lost}. Kubernetes notices that${when || ' when heartbeats are overdue'}.`,
+    untainted: `${lost}. The countdown to eviction begins${first || " with the Node's taint"}.`,
+    replaced: `${lost}, and will be replaced${when}.${when && ' Kubernetes waits in case the machine returns.'}`,
+    replacedUnlessHeard: `${lost}, and will be replaced${when}, unless a heartbeat gets through first.`,
+    evicted: `${lost}, and will be evicted${when}.`,
+    returning: isRunning
+      ? `Kubernetes waits for the status of ${formatCount(count, 'running pod')} on ${where}.`
+      : `${which} ${count === 1 ? 'comes' : 'come'} back with ${where}.`,
+    stopping: `${which} ${count === 1 ? 'stops' : 'stop'} with ${where}.`,
+    noControlPlane: `${lost}. Without the control plane, nothing replaces ${them}.`,
+    noWorker: `${lost}. No other worker can run a replacement.`,
+    notEvicted: `${lost}. So many Nodes are NotReady that Kubernetes evicts nothing.`,
+    stillHeard: `${lost}. Heartbeats still arrive from there, so nothing replaces ${them}.`,
+    tolerated: `${lost}. Its toleration has no time limit, so nothing evicts ${them}.`,
+    unconfirmed: `${lost}. To avoid two copies, Kubernetes waits until the Node is back, deleted or marked out of service.`,
+    tied: `${lost}. A DaemonSet's pod belongs to its node, so nothing replaces ${them}.`,
+    noController: `${lost}. It has no controller, so nothing replaces it.`,
+  }
+  return texts[fate]
+}
+
+export const workloadCauses = {
+  podsLost: (figures: LostFigures, when: string) => [
+    figures.fate === 'unconfirmed'
+      ? `waits for ${names(figures.machines, 'worker')}`
+      : `${figures.count} ${figures.lacksKubelet ? 'without kubelet' : figures.isRunning ? 'out of reach' : 'lost'}`,
+    lostText(figures, when),
+  ],
+  reconciling: ({ controller }: { controller: string }) => [
+    'starting',
+    `The ${controller} controller has yet to act on the latest change.`,
+  ],
+  starting: ({ pod }: { pod: string }) => ['starting', `${pod} is starting.`],
+  pulling: ({ machine, image }: On & { image: string }) => [
+    'pulling',
+    `${machine} is pulling ${image}.`,
+  ],
+  stopping: ({ pod }: { pod: string }) => ['stopping', `${pod} is still stopping.`],
+  held: ({ name, finalizer }: { name: string; finalizer: string }) => [
+    'Terminating',
+    `The finalizer ${finalizer} keeps ${name} from being deleted.`,
+  ],
+  minReady: (_: object, when: string) => [
+    'starting',
+    `A new pod counts as available${when || ' after minReadySeconds'}.`,
+  ],
+  paused: () => ['paused', 'The rollout is paused.'],
+  oldPodBlocks: ({ pod }: { pod: string }) => [
+    'old pod is broken',
+    `${pod} has an earlier template, and never becomes ready. It isn't replaced until you delete it.`,
+  ],
+  /** A remark. */
+  noEligibleNode: () => ['no node fits', 'No node matches it, so it needs no pods.'],
+  jobFailed: ({ message, logLine }: Logged & { message: string }) => [
+    'failed',
+    `The Job has failed with ${quote(message)}.${logText(logLine)}`,
+  ],
+  firstRun: (_: object, when: string) => ['scheduled', `Its first Job starts${when}.`],
+  podFailed: ({ pod, message, logLine }: Logged & { pod: string; message: string }) => [
+    'failed',
+    `${pod} has failed with ${quote(message)}, and isn't restarted.${logText(logLine)}`,
+  ],
+  quotaExceeded: (quota: { name: string; resource: string; needs: string; hard: string }) => [
+    'quota exceeded',
+    `ResourceQuota ${quota.name} has no room for ${quota.needs} more of ${quota.resource}. It allows ${quota.hard} in all.`,
+  ],
+  quotaDemands: ({ name, resource }: { name: string; resource: string }) => [
+    `needs ${resource}`,
+    `ResourceQuota ${name} requires every container to set ${resource}.`,
+  ],
+  limitRange: ({ rule }: { rule: string }) => [
+    'violates LimitRange',
+    `A LimitRange refuses its pods, because the ${rule}.`,
+  ],
+  podSecurity: ({ level, violation }: { level: string; violation: string }) => [
+    'violates PodSecurity',
+    `The namespace enforces the Pod Security level ${level}, which rejects ${quote(violation)}.`,
+  ],
+  refused: ({ message }: { message: string }) => [
+    'pods refused',
+    `The API server refuses its pods with ${quote(message)}.`,
+  ],
+} as const satisfies Table
