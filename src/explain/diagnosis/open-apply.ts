@@ -1,7 +1,7 @@
 // An object that an Apply in progress hasn't sent yet isn't missing.
 
 import type { KubeObject } from '../../api/object'
-import type { Cause } from '../../lab/diagnosis/causes'
+import { traitsOf } from '../../lab/diagnosis/causes'
 import type { Verdict } from '../../lab/diagnosis/diagnosis'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { followsClosely } from '../../sim/actions'
@@ -12,28 +12,6 @@ import { waiting } from './verdict'
 
 /** An Apply that seems to last longer is a series of them, or a controller's writes. */
 const applyTimeMax = seconds(60)
-
-/** The causes that another object can remove. */
-const mendable: readonly Cause['type'][] = [
-  'missingObject',
-  'missingPart',
-  'noMatch',
-  'noEndpoints',
-  'notListening',
-  'noIngressClass',
-  'routeRejected',
-  'policyBlocks',
-  'storage',
-  'volumeMismatch',
-  'quotaExceeded',
-  'quotaDemands',
-  'limitRange',
-  'podSecurity',
-  'noScheduler',
-  'unschedulable',
-  'crashesBecause',
-  'noMetrics',
-]
 
 const generatedKinds = /^(Event|Node|EndpointSlice|VolumeAttachment)$/
 
@@ -58,8 +36,7 @@ function applyStart(context: DiagnosisContext): Micros | undefined {
 /** Turns a mistake in an object that has only just been applied into a wait for the rest. */
 export function unlessApplying(context: DiagnosisContext, verdict: Verdict): Verdict {
   const { state, source, cause } = verdict
-  if (state !== 'stuck' || source?.type !== 'object' || !cause || !mendable.includes(cause.type))
-    return verdict
+  if (state !== 'stuck' || source?.type !== 'object' || !traitsOf(cause).isMendable) return verdict
   const { kind, namespace, name } = source.object
   const object = context.objects.get(kind, namespace ? `${namespace}/${name}` : name)
   const writtenAt = object ? context.writtenAt(object) : Number.NEGATIVE_INFINITY

@@ -5,6 +5,7 @@ import { hasCondition, isReady } from '../../api/machinery/conditions'
 import { crashLoopExit } from '../../api/machinery/container-restart'
 import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { keyOf } from '../../api/object'
+import { traitsOf } from '../../lab/diagnosis/causes'
 import type { Verdict } from '../../lab/diagnosis/diagnosis'
 import { seconds } from '../../sim/time'
 import { volumeVerdict } from './claims'
@@ -29,8 +30,6 @@ export interface PodFinding {
 
 /** A kubelet has removed a pod this long after its grace period. */
 const removalTime = seconds(15)
-/** The crashes that a pod's spec and status explain without its machine's logs. */
-const ownCrashes: readonly string[] = ['commandEnds', 'noProgram', 'outOfMemory']
 
 export function examinePod(context: DiagnosisContext, pod: Pod): PodFinding {
   const { nodeName } = pod.spec
@@ -81,7 +80,7 @@ function lastingVerdict(context: DiagnosisContext, pod: Pod): Verdict | undefine
     const { image = '', imagePullPolicy } = spec
     if (status && crashLoopExit(pod, status)) {
       const verdict = crashVerdict(context, container)
-      return ownCrashes.includes(verdict.cause?.type ?? '') ? verdict : undefined
+      return traitsOf(verdict.cause).followsPod ? verdict : undefined
     }
     const reported = creationVerdict(context, container)
     if (reported || status?.imageID || imagePullPolicy === 'Never') return reported

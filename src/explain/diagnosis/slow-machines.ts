@@ -2,7 +2,7 @@
 
 import type { Pod, Service } from '../../api/generated/core-v1'
 import { keyOf } from '../../api/object'
-import type { Cause } from '../../lab/diagnosis/causes'
+import { traitsOf } from '../../lab/diagnosis/causes'
 import type { Verdict, WaitType } from '../../lab/diagnosis/diagnosis'
 import { controlPlaneBlockers, severeParts, slownessOf } from '../../lab/diagnosis/find-slowness'
 import type { SlowMachines, Slowness } from '../../lab/diagnosis/slowness'
@@ -10,15 +10,6 @@ import { jsonEqual } from '../../std/json-equal'
 import type { DiagnosisContext } from './context'
 import { machineSource, remark, stuck } from './verdict'
 
-/** The troubles of a control plane that slowness can cause. */
-const symptoms: readonly Cause['type'][] = [
-  'electing',
-  'takeover',
-  'noLease',
-  'noLeader',
-  'noApiServer',
-  'apiSilent',
-]
 /** The waits that end without the pod's kubelet. */
 const controllerWaits: readonly WaitType[] = ['nodeNotReady', 'nodeTaint', 'podEviction', 'detach']
 
@@ -63,7 +54,7 @@ export function unlessTooSlow(
   context: DiagnosisContext,
   verdict: Verdict | undefined,
 ): Verdict | undefined {
-  const isSymptom = verdict?.cause && symptoms.includes(verdict.cause.type)
+  const isSymptom = traitsOf(verdict?.cause).followsSlowness
   return (isSymptom && context.once(tooSlowVerdict)) || verdict
 }
 

@@ -1,5 +1,5 @@
 // The words of every effect: a sentence for results and captions, and a label for beats.
-import { machineNames } from '../../lab/diagnosis/alarms'
+import { machineNames } from '../../lab/diagnosis/wording'
 import type { Effect, Happening, Reasons } from '../../lab/explanations/effect'
 import { formatCount, formatList, pluralize } from '../../lab/explanations/words'
 import type { StepObject } from '../../sim/causes'

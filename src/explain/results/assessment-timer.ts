@@ -1,5 +1,5 @@
 // When results look at the cluster. The times depend only on the run, so every replay has the same.
-import type { Cause } from '../../lab/diagnosis/causes'
+import { traitsOf } from '../../lab/diagnosis/causes'
 import { type Micros, millis, seconds } from '../../sim/time'
 import type { ActionGroup } from './action-group'
 
@@ -9,12 +9,7 @@ const burstDelay = millis(100)
 const interval = seconds(1)
 /** The interval during a long wait, which only a step can end. */
 const waitInterval = seconds(30)
-/** The causes that a later request can end, which is no step, and the interval while one holds. */
-const requestCauses: readonly (Cause['type'] | undefined)[] = [
-  'overloaded',
-  'loginRefused',
-  'notListening',
-]
+/** The interval while a cause holds that a later request can end. */
 const requestInterval = seconds(10)
 /** A diagnosis reads every pod. Each pod beyond the first hundred lengthens the pause between two. */
 const pausePerPod = millis(20)
@@ -50,7 +45,7 @@ export class AssessmentTimer {
   afterAssessment(group: ActionGroup | undefined, podCount: number): void {
     this.#pauseMin = pausePerPod * (podCount - freePodCount)
     if (group?.state === 'settling') this.#schedule(interval / 2)
-    if (group?.problems.some(({ cause }) => requestCauses.includes(cause?.type)))
+    if (group?.problems.some(({ cause }) => traitsOf(cause).endsByRequest))
       this.#schedule(requestInterval)
     if (group?.state !== 'working') return
     const hasDeadlines = group.problems.every(({ wait }) => !wait || wait.until)

@@ -1,9 +1,10 @@
 // What came of a group that has no obstacle left. Its inputs choose the headline, and its effects follow.
 
 import type { LabCommand } from '../../lab/commands/commands'
-import { alarmTexts, appAlarms, machineNames, machineOf } from '../../lab/diagnosis/alarms'
+import { alarmTexts, appAlarms, machineOf } from '../../lab/diagnosis/alarms'
 import { type Diagnosis, entryOf } from '../../lab/diagnosis/diagnosis'
 import { longText } from '../../lab/diagnosis/text'
+import { machineNames } from '../../lab/diagnosis/wording'
 import { capitalize, formatList, pluralize } from '../../lab/explanations/words'
 import { quorumOf } from '../../lab/quorum'
 import type { Facts } from '../diagnosis/facts'

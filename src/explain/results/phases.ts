@@ -1,6 +1,7 @@
 // Records what holds up the user's actions, for the timeline's phases and a result's account of time.
 
 import type { Entry } from '../../lab/diagnosis/diagnosis'
+import { phaseTones } from '../../lab/diagnosis/phases'
 import { problemsOf } from '../../lab/diagnosis/text'
 import { type NamedWait, namedWaitMin, type SpentWait } from '../../lab/explanations/result'
 import { capitalize, durationText, formatList } from '../../lab/explanations/words'
@@ -8,7 +9,7 @@ import type { Phase } from '../../lab/inspections/history'
 import { type Micros, seconds } from '../../sim/time'
 import { namesOrCount } from '../captions/narrator'
 import type { Facts } from '../diagnosis/facts'
-import { phaseTones, waitOf } from './waits'
+import { waitOf } from './waits'
 
 const spansMax = 1000
 const phasesMax = 200

@@ -2,6 +2,7 @@
 
 import type { Job } from '../../api/generated/batch-v1'
 import { isAlarm } from '../../lab/diagnosis/alarms'
+import { traitsOf } from '../../lab/diagnosis/causes'
 import type { Diagnosis, Entry } from '../../lab/diagnosis/diagnosis'
 import { leadText, longText, problemsOf } from '../../lab/diagnosis/text'
 import { formatCount, pluralize } from '../../lab/explanations/words'
@@ -12,8 +13,6 @@ import { jobText } from './change-outcomes'
 import { isRolloutVerb } from './changes'
 import { titles } from './inputs-text'
 
-/** The causes that pass too quickly, or change too often, for the line to name them. */
-const briefCauses = /^(reconciling|starting|scheduling|applying|binding|pulling)$/
 /** Pulls are named once an action has taken this long. */
 const pullTimeMin = seconds(5)
 
@@ -49,7 +48,7 @@ function podProgress(group: ActionGroup, diagnosis: Diagnosis, now: Micros): rea
     // Rules lag for a moment after every change, and for much longer after an outage of the API.
     if (type === 'service' || type === 'dns')
       return cause?.type === 'lateRules' && group.incident?.hit.has('control-plane')
-    return !briefCauses.test(cause?.type ?? '')
+    return !traitsOf(cause).isBrief
   }
   // The wait that ends last holds up the action, and keeps the line the same for longest.
   const [last] = problems

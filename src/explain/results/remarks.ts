@@ -1,29 +1,18 @@
 // What a result adds about entries that are `ok`.
 import { originOf } from '../../lab/diagnosis/alarms'
-import type { Cause } from '../../lab/diagnosis/causes'
+import { traitsOf } from '../../lab/diagnosis/causes'
 import { type Diagnosis, type Entry, entryOf } from '../../lab/diagnosis/diagnosis'
 import { longText } from '../../lab/diagnosis/text'
 import { groupBy } from '../../std/group-by'
 import { jsonEqual } from '../../std/json-equal'
 import type { ActionGroup } from './action-group'
 
-/** The remarks about lost data, and about what requests and probes have met. Their words name their subject. */
-const warnings: readonly (Cause['type'] | undefined)[] = [
-  'slowMachine',
-  'slowRequests',
-  'overloaded',
-  'policyDropped',
-  'livenessFails',
-  'deadMapping',
-  'dataOffVolume',
-]
-
 /** Returns what the group's objects lack although they are `ok`, such as an external address. */
 export function remarksOf({ changes }: ActionGroup, { entries }: Diagnosis): readonly string[] {
   return entries
     .filter(
       ({ id, state, cause }) =>
-        state === 'ok' && cause && changes.has(id) && !warnings.includes(cause.type),
+        state === 'ok' && cause && changes.has(id) && !traitsOf(cause).warns,
     )
     .map((one) =>
       longText(one, 0).replace(
@@ -33,16 +22,16 @@ export function remarksOf({ changes }: ActionGroup, { entries }: Diagnosis): rea
     )
 }
 
-/** Returns an entry for each source of overload, and of the other warnings since the group began. */
+/** Returns an entry for each source of a warning that the group's result states. */
 export function warningsOf(
   { earlier, touched }: ActionGroup,
   { entries }: Diagnosis,
 ): readonly Entry[] {
   const isNews = ({ id, cause }: Entry) =>
-    cause?.type === 'overloaded' ||
-    (cause?.type === 'dataOffVolume' && touched.has(id)) ||
+    traitsOf(cause).warns === 'always' ||
+    (traitsOf(cause).warns === 'whenTouched' && touched.has(id)) ||
     !jsonEqual(cause, entryOf(earlier, id)?.cause)
-  const found = entries.filter((one) => one.state === 'ok' && warnings.includes(one.cause?.type))
+  const found = entries.filter((one) => one.state === 'ok' && traitsOf(one.cause).warns)
   return [...groupBy(found, originOf).values()]
     .map((same) => same.find(({ type }) => type === 'machine') ?? (same[0] as Entry))
     .filter(isNews)

@@ -1,5 +1,6 @@
 // Words the narrator's two places from one diagnosis: what happened, and what is wrong now.
 import { type Alarm, alarmsOf, appAlarms, isAlarm, machineOf } from '../../lab/diagnosis/alarms'
+import { traitsOf } from '../../lab/diagnosis/causes'
 import type { Diagnosis, Entry } from '../../lab/diagnosis/diagnosis'
 import { longText } from '../../lab/diagnosis/text'
 import {
@@ -47,7 +48,7 @@ export function reportOf(group: ActionGroup, present: Present): Omit<ActionRepor
   const pods = podAccount(group, { counted, diagnosis, namesToleration })
   const requests = requestAccount(group, outcome, now)
   const warnings = warningsOf(group, diagnosis).filter(
-    ({ cause }) => outcome || cause?.type === 'overloaded',
+    ({ cause }) => outcome || traitsOf(cause).warns === 'always',
   )
   const isExplained = alarms.some(({ entry }) => entry.type !== 'machine')
   const failing = requests.failing?.recentText(!isExplained && outcome?.type !== 'cause')

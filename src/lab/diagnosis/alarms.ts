@@ -4,29 +4,10 @@ import type { Micros } from '../../sim/time'
 import { groupBy } from '../../std/group-by'
 import { endOfLine } from '../explanations/result'
 import { formatCount, formatList } from '../explanations/words'
+import { traitsOf } from './causes'
 import { areStaggered, type Entry } from './diagnosis'
 import { leadText, longText, problemsOf, sourceText } from './text'
-
-/** The control plane's causes whose words already name the machines. */
-const machineOutages = ['mastersOff', 'mastersReset', 'noQuorum', 'balancerDown']
-/** The causes that several machines can share in a sentence, with what follows their names. */
-const predicates: { readonly [type: string]: string } = {
-  off: 'are off',
-  booting: 'are starting',
-  shuttingDown: 'are shutting down',
-  cutOff: 'are cut off from the control plane',
-  joining: 'will be Ready soon',
-  notReady: 'are NotReady',
-  reset: 'are waiting for kubeadm join',
-}
-/** A longer list of names, in characters, becomes a count. */
-const listLengthMax = 40
-
-/** Lists up to three machines for a sentence, and counts more. */
-export function machineNames(ids: readonly string[]): string {
-  const isLong = ids.length > 3 || (ids.length > 1 && ids.join().length > listLengthMax)
-  return isLong ? formatCount(ids.length, 'machine') : formatList(ids)
-}
+import { machineNames } from './wording'
 
 /** Whether an entry is stuck, or waits for more than a normal step, such as a pod's start. */
 export function isAlarm({ state, type, source }: Entry): boolean {
@@ -59,7 +40,7 @@ export interface Alarm {
 
 /** Whether the control plane is down, so that its cause matters more than any machine's. */
 export const isOutage = ({ type, state, cause }: Entry): boolean =>
-  type === 'control-plane' && (state === 'stuck' || machineOutages.includes(cause?.type ?? ''))
+  type === 'control-plane' && (state === 'stuck' || traitsOf(cause).isOutage === true)
 
 /** Returns the statements for a single line, which only lists the machines of an outage. */
 export function alarmTexts(entries: readonly Entry[], now: Micros): readonly string[] {
@@ -115,11 +96,12 @@ function machineAlarms(entries: readonly Entry[], now: Micros): readonly Alarm[]
     .filter((one) => one.type === 'machine' && isAlarm(one))
     .sort((a, b) => rank(a) - rank(b))
   return [...groupBy(machines, ({ cause }) => cause?.type ?? '')].flatMap(([type, group]) => {
-    if (group.length === 1 || !predicates[type])
+    const { plural } = traitsOf(group[0]?.cause)
+    if (group.length === 1 || !plural)
       return group
         .slice(0, type === 'linkCut' ? 1 : 2)
         .map((entry) => ({ entry, text: longText(entry, now) }))
-    return { entry: group[0]!, text: `${machineNames(group.map(machineOf))} ${predicates[type]}.` }
+    return { entry: group[0]!, text: `${machineNames(group.map(machineOf))} ${plural}.` }
   })
 }
 

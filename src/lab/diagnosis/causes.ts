@@ -1,5 +1,6 @@
 // Every cause of the diagnosis. The type `Cause` follows from these tables, so no cause can lack its row.
 
+import type { CauseRow, CauseTraits, CauseWait, Wording } from './cause-row'
 import { containerCauses } from './container-causes'
 import { controlPlaneCauses } from './control-plane-causes'
 import { machineCauses } from './machine-causes'
@@ -20,14 +21,23 @@ const causes = {
 }
 
 type Causes = typeof causes
-type FiguresOf<Word> = Word extends (figures: infer Figures, when: string) => Words
-  ? Figures
-  : never
+type WordingOf<Row> = Row extends { readonly words: infer Words } ? Words : Row
+type FiguresOf<Row> = WordingOf<Row> extends Wording<infer Figures> ? Figures : never
 
 export type Cause = {
   [Type in keyof Causes]: Readonly<{ type: Type } & FiguresOf<Causes[Type]>>
 }[keyof Causes]
 
-export function wordsOf(cause: Cause, when = ''): Words {
-  return (causes[cause.type] as (figures: Cause, when: string) => Words)(cause, when)
+function rowOf({ type }: Cause): CauseRow<Cause> {
+  const found = causes[type] as Wording<Cause> | CauseRow<Cause>
+  return typeof found === 'function' ? { words: found } : found
 }
+
+export const wordsOf = (cause: Cause, when = ''): Words => rowOf(cause).words(cause, when)
+
+/** Empty if there is no cause. */
+export const traitsOf = (cause: Cause | undefined): CauseTraits => (cause ? rowOf(cause) : {})
+
+/** Undefined if there is no cause, or if its row names no wait. */
+export const causeWaitOf = (cause: Cause | undefined): CauseWait | undefined =>
+  cause && rowOf(cause).waitsFor?.(cause)

@@ -1,7 +1,8 @@
 // The causes that begin in one container of a pod.
 
 import { formatCount } from '../explanations/words'
-import { type Logged, logText, quote, type Table, type Words } from './wording'
+import { row, type Table } from './cause-row'
+import { type Logged, logText, quote, type Words } from './wording'
 
 type In = { readonly container: string }
 
@@ -40,10 +41,13 @@ export const containerCauses = {
     'pull fails',
     `${image} can't be pulled, because ${outage}.`,
   ],
-  noProgram: ({ image, program }: { image: string; program: string }) => [
-    `no ${program}`,
-    `The image ${image} has no program ${program}.`,
-  ],
+  noProgram: row({
+    words: ({ image, program }: { image: string; program: string }) => [
+      `no ${program}`,
+      `The image ${image} has no program ${program}.`,
+    ],
+    followsPod: true,
+  }),
   runsAsRoot: ({ container, user }: In & { user: string }) => [
     'runAsNonRoot violated',
     user === ''
@@ -62,24 +66,33 @@ export const containerCauses = {
     'postStart fails',
     `The postStart hook of container ${container} fails, so the kubelet kills it.`,
   ],
-  outOfMemory: ({ container, limit }: In & { limit: string | undefined }) => [
-    'OOMKilled',
-    `Container ${container} ${limit ? `uses more memory than its limit of ${limit}` : 'runs out of memory'}, so it is killed.`,
-  ],
-  crashesBecause: ({ container, reason, fix }: In & { reason: string; fix: string }) => [
-    'crashing',
-    `Container ${container} crashes because ${reason}. ${fix}`,
-  ],
+  outOfMemory: row({
+    words: ({ container, limit }: In & { limit: string | undefined }) => [
+      'OOMKilled',
+      `Container ${container} ${limit ? `uses more memory than its limit of ${limit}` : 'runs out of memory'}, so it is killed.`,
+    ],
+    followsPod: true,
+  }),
+  crashesBecause: row({
+    words: ({ container, reason, fix }: In & { reason: string; fix: string }) => [
+      'crashing',
+      `Container ${container} crashes because ${reason}. ${fix}`,
+    ],
+    isMendable: true,
+  }),
   crashes: (crash: In & Logged & { exitCode: number; isRepeated: boolean }, when: string) => [
     'crashing',
     crash.isRepeated
       ? `Container ${crash.container} keeps ending with exit code ${crash.exitCode}.${logText(crash.logLine) || ' Its log may show why.'}`
       : `Container ${crash.container} ended with exit code ${crash.exitCode}, and gets another try${when}.`,
   ],
-  commandEnds: ({ container, exitCode, logLine }: In & Logged & { exitCode: number }) => [
-    `exits with ${exitCode}`,
-    `The command of container ${container} ends with exit code ${exitCode}${exitCode === 0 ? ', so the kubelet keeps restarting it (restartPolicy: Always)' : ''}.${logText(logLine)}`,
-  ],
+  commandEnds: row({
+    words: ({ container, exitCode, logLine }: In & Logged & { exitCode: number }) => [
+      `exits with ${exitCode}`,
+      `The command of container ${container} ends with exit code ${exitCode}${exitCode === 0 ? ', so the kubelet keeps restarting it (restartPolicy: Always)' : ''}.${logText(logLine)}`,
+    ],
+    followsPod: true,
+  }),
   /** The cause is gone, or was a single event. */
   retrying: ({ what }: { what: string }, when: string) => [
     'retrying',
@@ -90,45 +103,62 @@ export const containerCauses = {
     `Container ${container} fails its ${probe} probe${detail}.${probe === 'readiness' ? '' : ' The kubelet kills it for that.'}`,
   ],
   /** A remark. */
-  livenessFails: (probe: { workload: string; detail: string; threshold: number }) => [
-    'liveness probe fails',
-    `A container of ${probe.workload} fails its liveness probe${probe.detail}, and is killed after ${formatCount(probe.threshold, 'failure')} in a row.`,
-  ],
+  livenessFails: row({
+    words: (probe: { workload: string; detail: string; threshold: number }) => [
+      'liveness probe fails',
+      `A container of ${probe.workload} fails its liveness probe${probe.detail}, and is killed after ${formatCount(probe.threshold, 'failure')} in a row.`,
+    ],
+    warns: 'whenNew',
+  }),
   /** `withNewline` is the variable whose value ends in one. */
-  loginRefused: (
-    login: In & { host: string; message: string; withNewline: string | undefined },
-  ) => [
-    'login refused',
-    `${login.host} refused the latest login of container ${login.container} with ${quote(login.message)}.${login.withNewline ? ` ${login.withNewline} ends in a newline.` : ''}`,
-  ],
+  loginRefused: row({
+    words: (login: In & { host: string; message: string; withNewline: string | undefined }) => [
+      'login refused',
+      `${login.host} refused the latest login of container ${login.container} with ${quote(login.message)}.${login.withNewline ? ` ${login.withNewline} ends in a newline.` : ''}`,
+    ],
+    endsByRequest: true,
+  }),
   /** A remark. */
   rootPasswordNewline: ({ workload }: { workload: string }) => [
     'newline in password',
     `The root password of ${workload} ends in a newline, with which MongoDB creates no root user. Encode passwords with echo -n.`,
   ],
   /** A remark. `hidden` is the path of a mount that the image's own, deeper `VOLUME` covers. */
-  dataOffVolume: (data: {
-    workload: string
-    path: string
-    volume: string
-    hidden: string | undefined
-  }) => [
-    'data not on volume',
-    `The data of ${data.workload} is lost with its pod, because ${data.path} isn't on volume ${data.volume}.${data.hidden ? ` The image's own VOLUME covers that part of ${data.hidden}.` : ''}`,
-  ],
+  dataOffVolume: row({
+    words: (data: {
+      workload: string
+      path: string
+      volume: string
+      hidden: string | undefined
+    }) => [
+      'data not on volume',
+      `The data of ${data.workload} is lost with its pod, because ${data.path} isn't on volume ${data.volume}.${data.hidden ? ` The image's own VOLUME covers that part of ${data.hidden}.` : ''}`,
+    ],
+    warns: 'whenTouched',
+  }),
   /** `holder` is a variable's name, `command` or `args`, and `reason` a clause. */
   unexpanded: (text: { reference: string; holder: string; reason: string }) => [
     'variable not expanded',
     `${text.reference} in ${text.holder} isn't expanded, because ${text.reason}.`,
   ],
-  probeDelay: ({ container, probe }: Omit<ProbeFigures, 'detail'>, when: string) => [
-    'starting',
-    `The ${probe} probe of container ${container} first runs${when}.`,
-  ],
-  probing: ({ container, probe }: Omit<ProbeFigures, 'detail'>) => [
-    'not ready yet',
-    `Container ${container} has yet to pass its ${probe} probe.`,
-  ],
+  probeDelay: row({
+    words: ({ container, probe }: Omit<ProbeFigures, 'detail'>, when: string) => [
+      'starting',
+      `The ${probe} probe of container ${container} first runs${when}.`,
+    ],
+    waitsFor: ({ probe }) => ({
+      phase: 'probe delay',
+      owner: 'the kubelet',
+      purpose: `for the first ${probe} probe`,
+    }),
+  }),
+  probing: row({
+    words: ({ container, probe }: Omit<ProbeFigures, 'detail'>) => [
+      'not ready yet',
+      `Container ${container} has yet to pass its ${probe} probe.`,
+    ],
+    waitsFor: ({ probe }) => ({ owner: 'the kubelet', purpose: `for the ${probe} probe to pass` }),
+  }),
   /** `condition` is the command that its loop repeats. */
   initializing: ({
     container,

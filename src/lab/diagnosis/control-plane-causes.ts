@@ -1,7 +1,8 @@
 // The causes of the control plane's entry, and of DNS.
 
 import { capitalize, formatCount, formatList, pluralize } from '../explanations/words'
-import { type Names, names, quote, type Table } from './wording'
+import { row, type Table, waitingFor } from './cause-row'
+import { type Names, names, quote } from './wording'
 
 const be = (all: Names) => pluralize(all.length, 'is')
 
@@ -31,41 +32,72 @@ function noQuorumText({ members, votes, noun, off, starting, stopped }: QuorumFi
 }
 
 export const controlPlaneCauses = {
-  mastersOff: ({ count, stoppedPods }: { count: number; stoppedPods?: 'own' | 'all' }) => [
-    'masters off',
-    stoppedPods === 'all'
-      ? `${count === 1 ? 'The only node is' : 'All nodes are'} off, so the control plane and all pods have stopped.`
-      : `${count === 1 ? 'The master is' : 'All masters are'} off. Pods ${stoppedPods ? 'on other nodes ' : ''}keep running, but nothing replaces them.`,
-  ],
-  mastersReset: () => [
-    'masters reset',
-    'Every master was reset. Run kubeadm init on one to create a new cluster.',
-  ],
-  noQuorum: (figures: QuorumFigures) => ['no quorum', noQuorumText(figures)],
+  mastersOff: row({
+    words: ({ count, stoppedPods }: { count: number; stoppedPods?: 'own' | 'all' }) => [
+      'masters off',
+      stoppedPods === 'all'
+        ? `${count === 1 ? 'The only node is' : 'All nodes are'} off, so the control plane and all pods have stopped.`
+        : `${count === 1 ? 'The master is' : 'All masters are'} off. Pods ${stoppedPods ? 'on other nodes ' : ''}keep running, but nothing replaces them.`,
+    ],
+    isOutage: true,
+    waitsFor: () => ({ phase: 'no quorum', purpose: 'for a master' }),
+  }),
+  mastersReset: row({
+    words: () => [
+      'masters reset',
+      'Every master was reset. Run kubeadm init on one to create a new cluster.',
+    ],
+    isOutage: true,
+    waitsFor: () => ({ phase: 'no quorum', purpose: 'for a master' }),
+  }),
+  noQuorum: row({
+    words: (figures: QuorumFigures) => ['no quorum', noQuorumText(figures)],
+    isOutage: true,
+    waitsFor: ({ members }) => ({
+      phase: 'no quorum',
+      purpose: members > 1 ? 'for a quorum' : 'for a master',
+    }),
+  }),
   /** A remark. */
   quorumKept: ({ votes, members }: { votes: number; members: number }) => [
     `${votes} of ${members} members`,
     `etcd still has a quorum (${votes} of ${members} members are connected).`,
   ],
-  electing: () => ['electing', 'etcd is electing a leader.'],
-  etcdFull: () => [
-    'etcd is full',
-    'etcd has exceeded its space quota, so it accepts only reads and deletions.',
-  ],
-  balancerDown: ({ how }: { how: 'off' | 'starting' | 'cut off' }) => [
-    'API unreachable',
-    `The load balancer is ${how}, so clients and workers can't reach the masters.`,
-  ],
-  noApiServer: ({ isStarting }: { isStarting: boolean }) => [
-    'no API server',
-    isStarting ? 'No API server is ready yet.' : 'No API server is running with access to etcd.',
-  ],
-  apiSilent: ({ message }: { message?: string | undefined }) => [
-    'API unreachable',
-    message
-      ? `The API fails with ${quote(message)}.`
-      : 'Clients are still reconnecting to the API.',
-  ],
+  electing: row({
+    words: () => ['electing', 'etcd is electing a leader.'],
+    followsSlowness: true,
+    waitsFor: () => ({ phase: 'electing', purpose: "for etcd's election" }),
+  }),
+  etcdFull: row({
+    words: () => [
+      'etcd is full',
+      'etcd has exceeded its space quota, so it accepts only reads and deletions.',
+    ],
+    waitsFor: () => waitingFor('space in etcd'),
+  }),
+  balancerDown: row({
+    words: ({ how }: { how: 'off' | 'starting' | 'cut off' }) => [
+      'API unreachable',
+      `The load balancer is ${how}, so clients and workers can't reach the masters.`,
+    ],
+    isOutage: true,
+  }),
+  noApiServer: row({
+    words: ({ isStarting }: { isStarting: boolean }) => [
+      'no API server',
+      isStarting ? 'No API server is ready yet.' : 'No API server is running with access to etcd.',
+    ],
+    followsSlowness: true,
+  }),
+  apiSilent: row({
+    words: ({ message }: { message?: string | undefined }) => [
+      'API unreachable',
+      message
+        ? `The API fails with ${quote(message)}.`
+        : 'Clients are still reconnecting to the API.',
+    ],
+    followsSlowness: true,
+  }),
   certificateExpired: () => [
     'certificate expired',
     "The API server's certificate has expired, so kubectl and the components refuse to connect.",
@@ -75,18 +107,30 @@ export const controlPlaneCauses = {
     `Your computer is cut off from ${master ?? 'the load balancer'}.`,
   ],
   /** `roles` are `the controller manager` and `the scheduler`. */
-  takeover: ({ roles, hasStandby }: { roles: Names; hasStandby: boolean }, when: string) => [
-    'taking over',
-    `${capitalize(formatList(roles))} ${pluralize(roles.length, 'has')} no leader. ${hasStandby ? 'A standby' : 'The restarted process'} takes over after the old Lease expires${when}.`,
-  ],
-  noLeader: ({ roles }: { roles: Names }) => [
-    'no leader',
-    `No working master runs ${formatList(roles)}.`,
-  ],
-  noLease: ({ roles }: { roles: Names }) => [
-    'no leader',
-    `${capitalize(formatList(roles))} can't get a leader Lease.`,
-  ],
+  takeover: row({
+    words: ({ roles, hasStandby }: { roles: Names; hasStandby: boolean }, when: string) => [
+      'taking over',
+      `${capitalize(formatList(roles))} ${pluralize(roles.length, 'has')} no leader. ${hasStandby ? 'A standby' : 'The restarted process'} takes over after the old Lease expires${when}.`,
+    ],
+    followsSlowness: true,
+    waitsFor: () => ({ phase: 'taking over', purpose: "for the old leader's Lease" }),
+  }),
+  noLeader: row({
+    words: ({ roles }: { roles: Names }) => [
+      'no leader',
+      `No working master runs ${formatList(roles)}.`,
+    ],
+    followsSlowness: true,
+    waitsFor: () => ({ phase: 'no leader', purpose: 'for a leader' }),
+  }),
+  noLease: row({
+    words: ({ roles }: { roles: Names }) => [
+      'no leader',
+      `${capitalize(formatList(roles))} can't get a leader Lease.`,
+    ],
+    followsSlowness: true,
+    waitsFor: () => ({ phase: 'no leader', purpose: 'for a leader' }),
+  }),
   controllerOff: ({ controller }: { controller: string }) => [
     'controller off',
     `The controller manager's flag --controllers turns the ${controller} controller off.`,

@@ -1,6 +1,7 @@
 // The causes of a machine's entry.
 
-import { type Logged, logText, type Names, names, type On, quote, type Table } from './wording'
+import { row, type Table, waitingFor } from './cause-row'
+import { type Logged, logText, type Names, names, type On, quote } from './wording'
 
 /** Why systemd doesn't start a unit at boot. */
 export type UnitBlock = 'disabled' | 'masked'
@@ -21,16 +22,28 @@ const routeBlockTexts = {
 } as const
 
 export const machineCauses = {
-  off: ({ machine, isNodeReady }: On & { isNodeReady: boolean }) => [
-    'off',
-    `${machine} is off${isNodeReady ? ', but its Node is still Ready' : ''}.`,
-  ],
-  booting: ({ machine }: On) => ['starting', `${machine} is starting.`],
-  shuttingDown: ({ machine }: On) => ['shutting down', `${machine} is shutting down.`],
-  cutOff: ({ machine, isNodeReady }: On & { isNodeReady: boolean }) => [
-    'cut off',
-    `${machine} is cut off from the control plane${isNodeReady ? ', but its Node is still Ready' : ''}.`,
-  ],
+  off: row({
+    words: ({ machine, isNodeReady }: On & { isNodeReady: boolean }) => [
+      'off',
+      `${machine} is off${isNodeReady ? ', but its Node is still Ready' : ''}.`,
+    ],
+    plural: 'are off',
+  }),
+  booting: row({
+    words: ({ machine }: On) => ['starting', `${machine} is starting.`],
+    plural: 'are starting',
+  }),
+  shuttingDown: row({
+    words: ({ machine }: On) => ['shutting down', `${machine} is shutting down.`],
+    plural: 'are shutting down',
+  }),
+  cutOff: row({
+    words: ({ machine, isNodeReady }: On & { isNodeReady: boolean }) => [
+      'cut off',
+      `${machine} is cut off from the control plane${isNodeReady ? ', but its Node is still Ready' : ''}.`,
+    ],
+    plural: 'are cut off from the control plane',
+  }),
   linkCut: ({ machine, others }: On & { others: Names }) => [
     'link cut',
     `${machine} can't reach ${names(others, 'machine')}.`,
@@ -50,44 +63,67 @@ export const machineCauses = {
       : `The kubelet on ${machine} finds no API server at ${address}, the address in its kubelet.conf.`,
   ],
   /** A remark. `meant` is the Service that the mapping was probably made for. */
-  deadMapping: ({
-    machine,
-    hostPort,
-    port,
-    meant,
-  }: On & {
-    hostPort: number
-    port: number
-    meant: { service: string; nodePort: number | undefined } | undefined
-  }) => [
-    `nothing on port ${port}`,
-    `A port mapping leads from localhost:${hostPort} to port ${port} of ${machine}, where nothing listens.${meant ? ` Service ${meant.service} has ${meant.nodePort ? `the node port ${meant.nodePort}` : 'no node port'}.` : ''}`,
-  ],
-  noForwarding: ({ machine }: On) => [
-    'no IP forwarding',
-    `IP forwarding is off on ${machine}, so its pods get no packets from other machines.`,
-  ],
-  noRoute: ({ machine, block }: On & { block?: RouteBlock }) => [
-    'no route',
-    `The cloud has no route to the pods on ${machine}, so their traffic with other nodes is lost. ${block ? routeBlockTexts[block] : 'The route controller will create it.'}`,
-  ],
+  deadMapping: row({
+    words: ({
+      machine,
+      hostPort,
+      port,
+      meant,
+    }: On & {
+      hostPort: number
+      port: number
+      meant: { service: string; nodePort: number | undefined } | undefined
+    }) => [
+      `nothing on port ${port}`,
+      `A port mapping leads from localhost:${hostPort} to port ${port} of ${machine}, where nothing listens.${meant ? ` Service ${meant.service} has ${meant.nodePort ? `the node port ${meant.nodePort}` : 'no node port'}.` : ''}`,
+    ],
+    warns: 'whenNew',
+  }),
+  noForwarding: row({
+    words: ({ machine }: On) => [
+      'no IP forwarding',
+      `IP forwarding is off on ${machine}, so its pods get no packets from other machines.`,
+    ],
+    mark: 'podTraffic',
+  }),
+  noRoute: row({
+    words: ({ machine, block }: On & { block?: RouteBlock }) => [
+      'no route',
+      `The cloud has no route to the pods on ${machine}, so their traffic with other nodes is lost. ${block ? routeBlockTexts[block] : 'The route controller will create it.'}`,
+    ],
+    mark: 'podTraffic',
+    waitsFor: ({ block }) => {
+      if (!block) return { ...waitingFor('a route'), setting: 'route-reconciliation-period' }
+      const isProvider = block === 'apiFailing' || block === 'cutOff'
+      return waitingFor(isProvider ? "the provider's API" : 'the route controller')
+    },
+  }),
   /** A remark. */
   drainBlocked: ({ machine, budget }: On & { budget: string }) => [
     'drain blocked',
     `${machine} is cordoned. PodDisruptionBudget ${budget} allows no eviction of its pods.`,
   ],
-  reset: ({ machine }: On) => ['reset', `${machine} is waiting for kubeadm join.`],
-  joining: ({ machine }: On) => ['joining', `${machine} is on, and its Node will be Ready soon.`],
+  reset: row({
+    words: ({ machine }: On) => ['reset', `${machine} is waiting for kubeadm join.`],
+    plural: 'are waiting for kubeadm join',
+  }),
+  joining: row({
+    words: ({ machine }: On) => ['joining', `${machine} is on, and its Node will be Ready soon.`],
+    plural: 'will be Ready soon',
+  }),
   noNode: ({ machine }: On) => ['no Node', `${machine} is on, but has no Node.`],
   noMachine: ({ machine }: On) => ['no machine', `Node ${machine} has no machine anymore.`],
   noPodNetwork: ({ machine }: On) => [
     'no pod network',
     `${machine} is NotReady without a pod network.`,
   ],
-  notReady: ({ machine, message }: On & { message: string }) => [
-    'NotReady',
-    `${machine} is NotReady${message && `, with ${quote(message)}`}.`,
-  ],
+  notReady: row({
+    words: ({ machine, message }: On & { message: string }) => [
+      'NotReady',
+      `${machine} is NotReady${message && `, with ${quote(message)}`}.`,
+    ],
+    plural: 'are NotReady',
+  }),
   pressure: ({ machine, condition }: On & { condition: string }) => [
     condition,
     `${machine} reports ${condition}.`,

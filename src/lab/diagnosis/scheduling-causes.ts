@@ -1,7 +1,8 @@
 // The causes of a pod that has no node.
 
 import { formatCount, formatList } from '../explanations/words'
-import { type Names, names, type Table, type Words } from './wording'
+import { row, type Table } from './cause-row'
+import { type Names, names, type Words } from './wording'
 
 /** What keeps a pod off a node, as the predicates for one node and for several. */
 const obstacles = {
@@ -37,7 +38,10 @@ function needsNodeText({
 }
 
 export const schedulingCauses = {
-  scheduling: ({ pod }: { pod: string }) => ['Pending', `${pod} waits for the scheduler.`],
+  scheduling: row({
+    words: ({ pod }: { pod: string }) => ['Pending', `${pod} waits for the scheduler.`],
+    isBrief: true,
+  }),
   awaitsRoom: ({ pod, what }: { pod: string; what: string }) => [
     'Pending',
     `${pod} is Pending until ${what}.`,
@@ -46,10 +50,13 @@ export const schedulingCauses = {
     'SchedulingGated',
     `The scheduling gate ${gate} holds the pod back.`,
   ],
-  noScheduler: ({ name }: { name: string }) => [
-    'no such scheduler',
-    `No scheduler with the name ${name} has taken the pod.`,
-  ],
+  noScheduler: row({
+    words: ({ name }: { name: string }) => [
+      'no such scheduler',
+      `No scheduler with the name ${name} has taken the pod.`,
+    ],
+    isMendable: true,
+  }),
   tooLittle: (need: { resource: string; requested: string; free: string }) => [
     `asks too much ${need.resource}`,
     `A pod's request for ${need.resource} is ${need.requested}, but no node that it can use has more than ${need.free} left.`,
@@ -64,8 +71,11 @@ export const schedulingCauses = {
   ],
   needsNode: needsNodeText,
   /** `reasons` is a clause such as `3 nodes have its port in use`. */
-  unschedulable: ({ reasons }: { reasons: string }) => [
-    'no node fits',
-    `The pod is Pending because ${reasons}.`,
-  ],
+  unschedulable: row({
+    words: ({ reasons }: { reasons: string }) => [
+      'no node fits',
+      `The pod is Pending because ${reasons}.`,
+    ],
+    isMendable: true,
+  }),
 } as const satisfies Table

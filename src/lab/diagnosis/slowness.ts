@@ -2,7 +2,8 @@
 
 import { type Micros, millis, seconds } from '../../sim/time'
 import { formatList, pluralize } from '../explanations/words'
-import { type Names, names, type Table } from './wording'
+import { row, type Table } from './cause-row'
+import { type Names, names } from './wording'
 
 export interface Slowness {
   readonly extraLatencyMicros?: Micros | undefined
@@ -68,7 +69,11 @@ export function queueReason(pods: Overload['pods']): string {
 
 export const slownessCauses = {
   /** A remark. */
-  slowMachine: (slow: SlowMachines) => [shortOf(slow), `${slowText(slow)}.`],
+  slowMachine: row({
+    words: (slow: SlowMachines) => [shortOf(slow), `${slowText(slow)}.`],
+    warns: 'whenNew',
+    isInStatus: true,
+  }),
   slowHeartbeats: (slow: SlowMachines & { node: string }) => [
     shortOf(slow),
     `${slowText(slow)}. Node ${slow.node} is NotReady until a heartbeat gets through.`,
@@ -82,17 +87,25 @@ export const slownessCauses = {
     `${slowText(slow)}. The API server on ${slow.machine} isn't ready.`,
   ],
   /** A remark. `target` is such as `the API` or `Service web`. */
-  slowRequests: (slow: SlowMachines & { target: string }) => [
-    shortOf(slow),
-    `Requests to ${slow.target} that depend on ${names(slow.machines, 'slow machine')} are slow, and can time out.`,
-  ],
+  slowRequests: row({
+    words: (slow: SlowMachines & { target: string }) => [
+      shortOf(slow),
+      `Requests to ${slow.target} that depend on ${names(slow.machines, 'slow machine')} are slow, and can time out.`,
+    ],
+    warns: 'whenNew',
+  }),
   slowTimeouts: (slow: SlowMachines & { target: string }) => [
     shortOf(slow),
     `${slowText(slow)}, so requests to ${slow.target} have timed out.`,
   ],
   /** A remark until requests time out. */
-  overloaded: (load: Overload) => [
-    'overloaded',
-    `Requests to ${load.workload} wait ${queueReason(load.pods)}${load.hasTimeouts ? ', and some time out' : ''}.`,
-  ],
+  overloaded: row({
+    words: (load: Overload) => [
+      'overloaded',
+      `Requests to ${load.workload} wait ${queueReason(load.pods)}${load.hasTimeouts ? ', and some time out' : ''}.`,
+    ],
+    warns: 'always',
+    isInStatus: true,
+    endsByRequest: true,
+  }),
 } as const satisfies Table

@@ -3,7 +3,7 @@
 import { type Micros, seconds } from '../../sim/time'
 import { countdownText } from '../explanations/caption'
 import { formatCount } from '../explanations/words'
-import { wordsOf } from './causes'
+import { traitsOf, wordsOf } from './causes'
 import { type Diagnosis, type Entry, objectId, type Source, type Verdict } from './diagnosis'
 
 const guessNotice = "That is a guess, because the image's program isn't known."
@@ -37,7 +37,7 @@ export function leadText({ type, object, state, counts, cause, isPartial }: Entr
     const verb = { waiting: 'is waiting', stuck: 'is stuck', unknown: "can't be checked" }[state]
     const isFailing = state === 'stuck' && (type === 'service' || type === 'route')
     return isFailing
-      ? `${isPartial || cause?.type === 'policyBlocks' ? 'Some requests' : 'Requests'} to ${kind} ${name} fail.`
+      ? `${isPartial || traitsOf(cause).sparesOtherCallers ? 'Some requests' : 'Requests'} to ${kind} ${name} fail.`
       : `${kind} ${name} ${verb}.`
   }
   const { wanted, ready, old } = counts

@@ -5,9 +5,6 @@ import { formatCount, formatList } from '../explanations/words'
 /** A few words for a card, and complete sentences. */
 export type Words = readonly [short: string, long: string]
 
-/** Words a cause. `when` is ` in 4:10` if the wait has a deadline, and otherwise empty. */
-type Wording = (figures: never, when: string) => Words
-export type Table = { readonly [type: string]: Wording }
 export type Names = readonly string[]
 
 /** The most names that a sentence lists. */
@@ -15,6 +12,15 @@ export const namesMax = 3
 
 export const names = (all: Names, noun: string) =>
   all.length > namesMax ? formatCount(all.length, noun) : formatList(all)
+
+/** A longer list of names, in characters, becomes a count. */
+const listLengthMax = 40
+
+/** Lists up to three machines for a sentence, and counts more. */
+export function machineNames(ids: Names): string {
+  const isLong = ids.length > namesMax || (ids.length > 1 && ids.join().length > listLengthMax)
+  return isLong ? formatCount(ids.length, 'machine') : formatList(ids)
+}
 
 export type On = { readonly machine: string }
 /** `logLine` is undefined if the log is empty, or can't be read. */

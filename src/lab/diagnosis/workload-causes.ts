@@ -1,7 +1,8 @@
 // The causes that concern a workload's pods as a whole.
 
 import { formatCount, pluralize } from '../explanations/words'
-import { type Logged, logText, type Names, names, type On, quote, type Table } from './wording'
+import { row, type Table } from './cause-row'
+import { type Logged, logText, type Names, names, type On, quote } from './wording'
 
 /** What becomes of the pods on a machine that is down. */
 export type Fate =
@@ -76,24 +77,36 @@ export const workloadCauses = {
       : `${figures.count} ${figures.lacksKubelet ? 'without kubelet' : figures.isRunning ? 'out of reach' : 'lost'}`,
     lostText(figures, when),
   ],
-  reconciling: ({ controller }: { controller: string }) => [
-    'starting',
-    `The ${controller} controller has yet to act on the latest change.`,
-  ],
-  starting: ({ pod }: { pod: string }) => ['starting', `${pod} is starting.`],
-  pulling: ({ machine, image }: On & { image: string }) => [
-    'pulling',
-    `${machine} is pulling ${image}.`,
-  ],
+  reconciling: row({
+    words: ({ controller }: { controller: string }) => [
+      'starting',
+      `The ${controller} controller has yet to act on the latest change.`,
+    ],
+    isBrief: true,
+  }),
+  starting: row({
+    words: ({ pod }: { pod: string }) => ['starting', `${pod} is starting.`],
+    isBrief: true,
+  }),
+  pulling: row({
+    words: ({ machine, image }: On & { image: string }) => [
+      'pulling',
+      `${machine} is pulling ${image}.`,
+    ],
+    isBrief: true,
+  }),
   stopping: ({ pod }: { pod: string }) => ['stopping', `${pod} is still stopping.`],
   held: ({ name, finalizer }: { name: string; finalizer: string }) => [
     'Terminating',
     `The finalizer ${finalizer} keeps ${name} from being deleted.`,
   ],
-  minReady: (_: object, when: string) => [
-    'starting',
-    `A new pod counts as available${when || ' after minReadySeconds'}.`,
-  ],
+  minReady: row({
+    words: (_: object, when: string) => [
+      'starting',
+      `A new pod counts as available${when || ' after minReadySeconds'}.`,
+    ],
+    waitsFor: () => ({ phase: 'updating', purpose: 'for new pods to stay ready' }),
+  }),
   paused: () => ['paused', 'The rollout is paused.'],
   oldPodBlocks: ({ pod }: { pod: string }) => [
     'old pod is broken',
@@ -110,22 +123,34 @@ export const workloadCauses = {
     'failed',
     `${pod} has failed with ${quote(message)}, and isn't restarted.${logText(logLine)}`,
   ],
-  quotaExceeded: (quota: { name: string; resource: string; needs: string; hard: string }) => [
-    'quota exceeded',
-    `ResourceQuota ${quota.name} has no room for ${quota.needs} more of ${quota.resource}. It allows ${quota.hard} in all.`,
-  ],
-  quotaDemands: ({ name, resource }: { name: string; resource: string }) => [
-    `needs ${resource}`,
-    `ResourceQuota ${name} requires every container to set ${resource}.`,
-  ],
-  limitRange: ({ rule }: { rule: string }) => [
-    'violates LimitRange',
-    `A LimitRange refuses its pods, because the ${rule}.`,
-  ],
-  podSecurity: ({ level, violation }: { level: string; violation: string }) => [
-    'violates PodSecurity',
-    `The namespace enforces the Pod Security level ${level}, which rejects ${quote(violation)}.`,
-  ],
+  quotaExceeded: row({
+    words: (quota: { name: string; resource: string; needs: string; hard: string }) => [
+      'quota exceeded',
+      `ResourceQuota ${quota.name} has no room for ${quota.needs} more of ${quota.resource}. It allows ${quota.hard} in all.`,
+    ],
+    isMendable: true,
+  }),
+  quotaDemands: row({
+    words: ({ name, resource }: { name: string; resource: string }) => [
+      `needs ${resource}`,
+      `ResourceQuota ${name} requires every container to set ${resource}.`,
+    ],
+    isMendable: true,
+  }),
+  limitRange: row({
+    words: ({ rule }: { rule: string }) => [
+      'violates LimitRange',
+      `A LimitRange refuses its pods, because the ${rule}.`,
+    ],
+    isMendable: true,
+  }),
+  podSecurity: row({
+    words: ({ level, violation }: { level: string; violation: string }) => [
+      'violates PodSecurity',
+      `The namespace enforces the Pod Security level ${level}, which rejects ${quote(violation)}.`,
+    ],
+    isMendable: true,
+  }),
   refused: ({ message }: { message: string }) => [
     'pods refused',
     `The API server refuses its pods with ${quote(message)}.`,

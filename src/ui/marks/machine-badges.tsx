@@ -9,6 +9,7 @@ import {
   Snail,
   Unplug,
 } from 'lucide-react'
+import { traitsOf } from '../../lab/diagnosis/causes'
 import { entryOf, machineId } from '../../lab/diagnosis/diagnosis'
 import { shortText } from '../../lab/diagnosis/text'
 import { diagnosisOf } from '../kinds/cluster/diagnosis'
@@ -110,8 +111,7 @@ export function PodTrafficBadge({ id }: { readonly id: string }) {
     () =>
       derive([diagnosis], () => {
         const entry = entryOf(diagnosis.get(), machineId(id))
-        const type = entry?.cause?.type
-        return entry && (type === 'noRoute' || type === 'noForwarding') && shortText(entry)
+        return entry && traitsOf(entry.cause).mark === 'podTraffic' && shortText(entry)
       }),
     [diagnosis, id],
   )

@@ -2,8 +2,8 @@
 
 import { NODES, PODS } from '../../../api/resources'
 import { alarmTexts, appAlarms } from '../../../lab/diagnosis/alarms'
-import type { Cause } from '../../../lab/diagnosis/causes'
-import type { Diagnosis } from '../../../lab/diagnosis/diagnosis'
+import { traitsOf } from '../../../lab/diagnosis/causes'
+import type { Diagnosis, Entry } from '../../../lab/diagnosis/diagnosis'
 import { longText } from '../../../lab/diagnosis/text'
 import { fitLine } from '../../../lab/explanations/result'
 import { actsAsWorker, onlyNodeOf } from '../../../lab/machine-roles'
@@ -84,17 +84,17 @@ export function statusText({ statements }: CurrentStatus): string {
 function diagnosedStatus(session: Session, diagnosis: Diagnosis, silence = ''): CurrentStatus {
   const lab = session.lab.get()!
   const settings = [...labFaults(lab), silence].filter(Boolean)
-  const remarksOf = (type: Cause['type']) =>
-    diagnosis.entries
-      .filter(({ state, cause }) => state === 'ok' && cause?.type === type)
-      .map((entry) => longText(entry, lab.time))
-  const overloads = remarksOf('overloaded')
+  const remarks = diagnosis.entries.filter(
+    ({ state, cause }) => state === 'ok' && traitsOf(cause).isInStatus,
+  )
+  const textsOf = (entries: readonly Entry[]) => entries.map((entry) => longText(entry, lab.time))
+  const overloads = textsOf(remarks.filter(({ type }) => type !== 'machine'))
   const visits = overloads[0] ? '' : visitsText(lab)
   const alarms = alarmTexts(diagnosis.entries, lab.time)
   const statements = [
     ...alarms,
     ...overloads,
-    ...remarksOf('slowMachine'),
+    ...textsOf(remarks.filter(({ type }) => type === 'machine')),
     ...settings,
     visits,
   ].filter(Boolean)

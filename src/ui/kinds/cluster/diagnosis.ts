@@ -3,6 +3,7 @@
 
 import type { KubeObject } from '../../../api/object'
 import { isAlarm } from '../../../lab/diagnosis/alarms'
+import { traitsOf } from '../../../lab/diagnosis/causes'
 import { type Diagnosis, type Entry, entryOf, objectId } from '../../../lab/diagnosis/diagnosis'
 import { shortText } from '../../../lab/diagnosis/text'
 import type { ActionReport, Problem } from '../../../lab/explanations/result'
@@ -64,8 +65,7 @@ export function withVerdict(status: Status, entry: Entry | undefined): Status {
 /** Whether a Service or a long-running workload has no pod that serves, although it should. */
 export function isDown(entry: Entry | undefined): boolean {
   if (!entry || !isAlarm(entry)) return false
-  // A policy blocks one caller, and the pods may serve others.
-  if (entry.type === 'service') return !entry.isPartial && entry.cause?.type !== 'policyBlocks'
+  if (entry.type === 'service') return !entry.isPartial && !traitsOf(entry.cause).sparesOtherCallers
   return entry.counts?.ready === 0 && !entry.object?.kind.endsWith('Job')
 }
 
