@@ -82,8 +82,12 @@ kubectl apply -f - <<END${metallb}END`)
   c.advance(seconds(10))
   expect(type('kubectl get service web').stdout).toContain('172.30.1.240')
   expect(c.request('internet', 'http://172.30.1.240/').status).not.toBe(200)
+  expect(type('lab diagnose').stdout).toMatch(
+    /^service\/web +stuck .*no L2Advertisement .* pool a/m,
+  )
   create('L2Advertisement', '{}')
   c.advance(seconds(10))
+  expect(type('lab diagnose').stdout).toMatch(/^service\/web +ok/m)
   expect(c.request('internet', 'http://172.30.1.240/').status).toBe(200)
 })
 

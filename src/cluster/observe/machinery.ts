@@ -81,6 +81,7 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
     hasRegistered: (id) => programOf<Kubelet>(sim.machine(id), 'kubelet')?.hasRegistered === true,
     isHosted: spec.hosted,
     repairsMasters: managedOf(spec) !== 'plain',
+    installer: spec.installer,
     makesCalls: spec.calls === true,
     storageDriver: spec.storage ? storageDriverOf(spec).name : undefined,
     disturbedAt: () => (disturbedAt ??= latestDisturbance(sim)),

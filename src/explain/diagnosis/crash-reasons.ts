@@ -70,6 +70,38 @@ const rules: readonly Rule[] = [
     ['env'],
   ],
   [
+    /FATAL CONFIG FILE ERROR[^>]*>>> '((\S+): .*)'\n/,
+    'it rejects the setting “$1”',
+    "Write $2 without the colon, because its settings aren't YAML.",
+    ['config', 'args', 'command'],
+  ],
+  [
+    /FATAL CONFIG FILE ERROR[^>]*>>> '(.*)'\n(.+)/,
+    'it rejects the setting “$1” with “$2”',
+    'Correct or remove that setting.',
+    ['config', 'args', 'command'],
+  ],
+  [
+    /node "\S+" pod cidr not assigned/,
+    'its Node has no podCIDR (“pod cidr not assigned”)',
+    'Nodes get one only if kubeadm init had --pod-network-cidr.',
+    [],
+    'may pass',
+  ],
+  [
+    /subnet "(\S+)" specified in the flannel net config doesn't contain/,
+    "its network $1 doesn't contain the Nodes' podCIDRs",
+    "Set Network in net-conf.json to the range of kubeadm's --pod-network-cidr.",
+    ['config'],
+  ],
+  [
+    /Failed to check br_netfilter/,
+    "the node's kernel lacks the module br_netfilter",
+    'Run modprobe br_netfilter on the node.',
+    [],
+    'may pass',
+  ],
+  [
     /"Admin Party"/,
     'CouchDB has no administrator',
     'Set COUCHDB_USER and COUCHDB_PASSWORD.',

@@ -15,6 +15,7 @@ import { commandFields, commandLineOf, mountedFiles, type PodContainer } from '.
 import { type DiagnosisContext, timeTolerance } from './context'
 import { badScriptReason, type CrashReason, crashReasonOf } from './crash-reasons'
 import { lastErrorIn, lastWordsOf, shortenLine } from './log-lines'
+import { missingKeyReason } from './missing-files'
 import { deniedVolume } from './mounts'
 import { isAbout, probeFailure } from './probes'
 import { startErrorVerdict } from './starting-pods'
@@ -131,6 +132,7 @@ function endingOf(
     ? undefined
     : (deniedVolume(context, container, { exitCode, output }) ??
       badScriptReason(facts?.badScript, output) ??
+      missingKeyReason(context, container, output) ??
       crashReasonOf(output))
   const isCertain = probe ? probe.isCertain : known && !known.mayPass
   const dependency =

@@ -89,7 +89,7 @@ export function nodeViews(context: DiagnosisContext): { connected: string[]; out
   const views = { connected: [] as string[], outdated: [] as string[] }
   for (const machine of context.machinery?.state.machines ?? []) {
     const { id, power } = machine
-    if (!actsAsWorker(machine) || power !== 'on') continue
+    if (!actsAsWorker(machine) || power !== 'on' || machine.isReset) continue
     // A worker gets no requests before its first rules.
     if (!context.machinery?.slicesOn(id, 'default/kubernetes').length) continue
     if (isIsolated(context, machine)) continue

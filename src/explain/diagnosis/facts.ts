@@ -5,6 +5,7 @@ import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import type { RequestQueue } from '../../api/kubelet-stats'
 import type { ServerCall } from '../../lab/calls/call'
 import type { UnitBlock } from '../../lab/diagnosis/machine-causes'
+import type { ClusterSpec } from '../../lab/spec/spec'
 import type { LabState } from '../../lab/state'
 import type { RequestCount } from '../../lab/traffic/requests'
 import type { Micros } from '../../sim/time'
@@ -83,6 +84,8 @@ export interface Machinery {
   readonly isHosted: boolean
   /** Whether it also restarts those that fail. */
   readonly repairsMasters: boolean
+  /** The tool that made the cluster, whose commands advice may name. */
+  readonly installer: ClusterSpec['installer']
   /** Whether stand-ins make the calls that their configuration names. */
   readonly makesCalls: boolean
   /** Undefined unless the cluster came with a CSI driver. */

@@ -15,6 +15,7 @@ import type { DiagnosisContext } from './context'
 import { controlPlaneOf, cutLink } from './control-plane'
 import { lastErrorIn } from './log-lines'
 import { kubeletServerVerdict, mappingRemark } from './node-setup'
+import { networkAgentVerdict, podNetworkVerdict } from './pod-network'
 import { outlookOf, willHavePower } from './processes'
 import { slowAmong, slowInControlPlane, slowMachineRemark, slowSource } from './slow-machines'
 import { fieldSource, machineSource, ok, stuck, waiting, worst } from './verdict'
@@ -37,6 +38,7 @@ export function machineVerdict(context: DiagnosisContext, id: string): Verdict {
   const machine = context.machine(id)
   const isNode = !machine || machine.role === 'worker' || hasKubelet(context, machine)
   const own = isNode ? nodeTrouble(context, id) : powerVerdict(context, machine)
+  if (own?.cause?.type === 'noPodNetwork') return networkAgentVerdict(context, id) ?? own
   if (own && (machine?.power !== 'on' || own.state === 'stuck')) return own
   const others = machine
     ? [
@@ -48,6 +50,7 @@ export function machineVerdict(context: DiagnosisContext, id: string): Verdict {
     : []
   return (
     worst([...others, own, pressureVerdict(context, context.node(id))]) ??
+    podNetworkVerdict(context, id) ??
     drainRemark(context, id) ??
     mappingRemark(context, id) ??
     slowMachineRemark(context, id) ??

@@ -9,6 +9,7 @@ import { dependenciesReadyAt, dependencyVerdict } from './calls'
 import { commandFields, commandLineOf, type PodContainer, statedDelay } from './containers'
 import type { DiagnosisContext } from './context'
 import { lastErrorIn, shortenLine } from './log-lines'
+import { missingPage } from './missing-files'
 import { stuck, waiting } from './verdict'
 
 export type ProbeKind = 'readiness' | 'liveness' | 'startup'
@@ -55,6 +56,13 @@ export function probeFailure(
   const [, status] = /statuscode: (\d+)/.exec(message) ?? []
   if (status) {
     const detail = `, which gets the status ${status} for ${probe.httpGet?.path ?? '/'}`
+    const page = /^40[34]$/.test(status) && missingPage(context, container, { probe, status })
+    if (page && page.mount !== undefined) {
+      const { verdict } = found(true, detail + page.reason)
+      const source = context.podSource(pod, [...path, 'volumeMounts', page.mount, 'mountPath'])
+      return { isCertain: true, verdict: { ...verdict, source } }
+    }
+    if (page) return found(true, detail + page.reason, action, 'path')
     return status.startsWith('4') ? found(true, detail, action, 'path') : found(false, detail)
   }
   const port = portOf(container, probe)

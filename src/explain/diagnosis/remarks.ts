@@ -1,7 +1,8 @@
 // What is worth knowing about a workload that has all its pods.
 
-import type { Pod } from '../../api/generated/core-v1'
+import type { Pod, Service } from '../../api/generated/core-v1'
 import { isReady } from '../../api/machinery/conditions'
+import { serviceSelects } from '../../api/machinery/service-selector'
 import type { KubeObject } from '../../api/object'
 import { isStandIn } from '../../lab/calls/stand-in-images'
 import type { Verdict } from '../../lab/diagnosis/diagnosis'
@@ -9,7 +10,7 @@ import { podContainers } from './containers'
 import type { DiagnosisContext } from './context'
 import { probeFailure } from './probes'
 import { variableSource, variablesIn } from './variables'
-import { remark } from './verdict'
+import { fieldSource, remark } from './verdict'
 
 /** The official image since version 4, whose SASLprep prohibits control characters. */
 const strictMongo = /(^|\/)mongo($|@|:(?![23]\b))/
@@ -48,6 +49,28 @@ export function rootPasswordRemark(
     { type: 'rootPasswordNewline', workload },
     variableSource(context, container, password),
   )
+}
+
+/** Finds pods whose subdomain, which a StatefulSet takes from its serviceName, is no Service. */
+export function podNamesRemark(
+  context: DiagnosisContext,
+  pod: Pod | undefined,
+): Verdict | undefined {
+  const { hostname, subdomain: name } = pod?.spec ?? {}
+  if (!pod || !hostname || !name) return undefined
+  const { namespace } = pod.metadata
+  if (!context.isListed('Service', namespace)) return undefined
+  const services = context.objects.listIn<Service>('Service', namespace)
+  if (services.some(({ metadata }) => metadata.name === name)) return undefined
+  const headless = services.find(
+    (one) => one.spec.clusterIP === 'None' && serviceSelects(one, pod.metadata),
+  )
+  const workload = context.workloadOf(pod)
+  const [field, source] =
+    workload.kind === 'StatefulSet'
+      ? ['serviceName', fieldSource(workload, ['spec', 'serviceName'])]
+      : ['subdomain', context.podSource(pod, ['spec', 'subdomain'])]
+  return remark({ type: 'noPodNames', field, name, meant: headless?.metadata.name }, source)
 }
 
 /** Returns the image of a workload whose program is guessed. Undefined if it has none that has run. */

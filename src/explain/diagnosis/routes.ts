@@ -8,7 +8,7 @@ import { INGRESS_NAMESPACE } from '../../lab/spec/system-namespaces'
 import { referencesOf } from '../references/references'
 import { brokenReference, isRequired, missingObject, targetOf } from './broken-references'
 import type { DiagnosisContext } from './context'
-import { fieldSource, ok, stuck, worst } from './verdict'
+import { fieldSource, ok, remark, stuck, worst } from './verdict'
 
 export function routeVerdict(context: DiagnosisContext, route: KubeObject): Verdict {
   const isIngress = route.kind === 'Ingress'
@@ -36,7 +36,9 @@ export function routeVerdict(context: DiagnosisContext, route: KubeObject): Verd
     ...services.map((service) => context.inheritFrom(service)),
   ])
   const what = isIngress ? 'ingress controller' : 'Gateway controller'
-  return verdict ?? (hasController ? ok : { state: 'ok', cause: { type: 'notInstalled', what } })
+  const hasAddOn = isIngress && context.machinery?.installer === 'minikube'
+  const command = hasAddOn ? 'minikube addons enable ingress' : undefined
+  return verdict ?? (hasController ? ok : remark({ type: 'notInstalled', what, command }))
 }
 
 function classVerdict(context: DiagnosisContext, ingress: Ingress): Verdict | undefined {

@@ -7,7 +7,7 @@ import { isReady } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { selectorTerms, serviceSelects, usesSelector } from '../../api/machinery/service-selector'
 import { type KubeObject, keyOf } from '../../api/object'
-import type { Source, Verdict } from '../../lab/diagnosis/diagnosis'
+import { machineId, type Source, type Verdict } from '../../lab/diagnosis/diagnosis'
 import { seconds } from '../../sim/time'
 import { partsOf } from '../references/parts'
 import { predictLabels } from '../references/pod-template'
@@ -24,16 +24,16 @@ import {
   listenerVerdict,
   nodeViews,
 } from './endpoints'
+import { addressVerdict } from './external-addresses'
 import { examinePod } from './pods'
 import { callersOf, policyVerdict } from './policies'
 import { slowServiceVerdict } from './slow-machines'
 import { fieldSource, ok, stuck, waiting, worst } from './verdict'
+import { workloadsOf } from './workload-list'
+import { controllerWait } from './workloads'
 
 /** kubeadm has installed CoreDNS this long after the cluster's first objects. */
 const installTime = seconds(20)
-
-import { workloadsOf } from './workload-list'
-import { controllerWait } from './workloads'
 
 export function serviceVerdict(context: DiagnosisContext, service: Service): Verdict {
   const { type, ports = [] } = service.spec
@@ -52,14 +52,9 @@ export function serviceVerdict(context: DiagnosisContext, service: Service): Ver
   const verdicts = (ports.length > 0 ? ports : [undefined]).map((port) =>
     portVerdict(context, service, { port, slices }),
   )
-  const lacksAddress = type === 'LoadBalancer' && !service.status?.loadBalancer?.ingress?.length
   const verdict = worst(verdicts)
   if (verdict && verdicts.includes(undefined)) return { ...verdict, isPartial: true }
-  return (
-    verdict ??
-    slowServiceVerdict(context, service) ??
-    (lacksAddress ? { state: 'ok', cause: { type: 'noAddress' } } : ok)
-  )
+  return verdict ?? slowServiceVerdict(context, service) ?? addressVerdict(context, service) ?? ok
 }
 
 function portVerdict(
@@ -191,6 +186,9 @@ export function dnsVerdict(context: DiagnosisContext, service: KubeObject | unde
   if (!service) return controlPlaneOf(context).store ?? missingDnsVerdict(context)
   const verdict = serviceVerdict(context, service as Service)
   if (verdict.cause?.type === 'noMatch') return missingDnsVerdict(context, verdict.source)
+  // CoreDNS has no entry, so the machine's entry is the one that already states this cause.
+  if (verdict.cause?.type === 'networkFails')
+    return { ...verdict, via: machineId(verdict.cause.machine) }
   const hasEndpoints = context.objects
     .slicesOf(service)
     .some(({ endpoints }) => endpoints?.some(({ conditions }) => conditions?.ready !== false))

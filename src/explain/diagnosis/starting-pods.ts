@@ -1,21 +1,19 @@
 // Why a pod that has a node doesn't get its containers started.
 
 import type { Pod } from '../../api/generated/core-v1'
-import type { Verdict } from '../../lab/diagnosis/diagnosis'
+import { machineId, type Verdict } from '../../lab/diagnosis/diagnosis'
 import { shortImage } from '../../lab/explanations/pod-names'
-import { minutes, seconds } from '../../sim/time'
 import { podSpecReferences } from '../references/pod-spec-references'
 import { brokenReference } from './broken-references'
 import { missingProgram, pullCause } from './container-errors'
 import { type PodContainer, podContainers } from './containers'
 import type { DiagnosisContext } from './context'
-import { machineSource, stuck, waiting } from './verdict'
+import { podNetworkVerdict } from './pod-network'
+import { isNetworkFailure, setUpFailureOf } from './set-up-failures'
+import { inherit, machineSource, stuck, waiting } from './verdict'
 
-const setUpFailures = /^Failed(Mount|MapVolume|CreatePodSandBox|PrepareDynamicResources)$/
-/** The kubelet retries a mount at least this often. */
-const mountRetryMax = minutes(2) + seconds(10)
-/** A first failure often passes, as when a volume's plugin has yet to register. */
-const setUpTime = seconds(30)
+/** runc's message for a cgroup that is too small for its own process. */
+const initOomKilled = /container init was OOM-killed/
 
 const retrying = (what: string) => waiting({ type: 'retrying', what }, 'backOff')
 
@@ -44,20 +42,19 @@ export function referenceVerdict(context: DiagnosisContext, pod: Pod): Verdict |
 
 /** Explains the failures before the first container: those of volumes, devices and the sandbox. */
 export function setUpVerdict(context: DiagnosisContext, pod: Pod): Verdict | undefined {
-  const containers = podContainers(pod)
-  const isSetUp = ({ status }: PodContainer) =>
-    status && !/^(ContainerCreating|PodInitializing)$/.test(status.state?.waiting?.reason ?? '')
-  const event = context.latestEvent(pod, ({ reason = '' }) => setUpFailures.test(reason))
-  if (!event || pod.status?.podIP || containers.some(isSetUp)) return undefined
-  const { message = '', reason, firstTimestamp } = event
-  const what = reason === 'FailedMount' ? 'mount its volumes' : 'set up the pod'
+  const failure = setUpFailureOf(context, pod)
+  if (!failure) return undefined
+  const { message, reason, isMount, isFresh } = failure
+  const retry = { ...retrying(isMount ? 'mount its volumes' : 'set up the pod'), message }
+  const node = pod.spec.nodeName ?? ''
+  if (isNetworkFailure(failure))
+    return inherit(podNetworkVerdict(context, node), machineId(node)) ?? retry
+  // The sandbox's limit is the sum of the containers' limits, so each of those is too low.
+  const [first] = podContainers(pod)
+  if (first && initOomKilled.test(message)) return tinyLimitVerdict(context, first, message)
   // `referenceVerdict` has found no object or key to be missing now.
   const isRepaired = /(configmap|secret) "[^"]+" not found|references non-existent/.test(message)
-  const changedAt = context.machinery?.disturbedAt() ?? Number.NEGATIVE_INFINITY
-  const isFresh =
-    context.now < context.timeOf(firstTimestamp) + setUpTime ||
-    (context.now < changedAt + mountRetryMax && context.occurredAt(event) < changedAt + setUpTime)
-  if (isRepaired || isFresh) return { ...retrying(what), message }
+  if (isRepaired || isFresh) return retry
   const [, name] = /for volume "([^"]+)"/.exec(message) ?? []
   const volume = pod.spec.volumes?.findIndex((one) => one.name === name) ?? -1
   const field =
@@ -65,7 +62,19 @@ export function setUpVerdict(context: DiagnosisContext, pod: Pod): Verdict | und
       ? ['volumes', volume, ...(pod.spec.volumes?.[volume]?.hostPath ? ['hostPath'] : [])]
       : /runtime for|RuntimeClass/.test(message) && ['runtimeClassName']
   const source = field ? context.podSource(pod, ['spec', ...field]) : undefined
-  return stuck({ type: 'cannotStart', message }, source, message)
+  return stuck({ type: 'cannotStart', message: reason }, source, message)
+}
+
+/** Explains a memory limit within which not even the runtime can work. */
+function tinyLimitVerdict(
+  context: DiagnosisContext,
+  { pod, spec, path }: PodContainer,
+  message: string,
+): Verdict {
+  const limit = spec.resources?.limits?.memory ?? pod.spec.resources?.limits?.memory
+  const fields = [path, ['spec']].map((parent) => [...parent, 'resources', 'limits', 'memory'])
+  const cause = { type: 'limitTooLow', limit: String(limit) } as const
+  return stuck(cause, context.podSource(pod, ...fields), message)
 }
 
 /** Explains a container that the kubelet failed to create. Undefined if it didn't fail. */
@@ -108,9 +117,11 @@ export function creationVerdict(
 /** Explains an error of the kubelet or the runtime while a container is being created or started. */
 export function startErrorVerdict(
   context: DiagnosisContext,
-  { pod, spec, path }: PodContainer,
+  container: PodContainer,
   message: string,
 ): Verdict {
+  if (initOomKilled.test(message)) return tinyLimitVerdict(context, container, message)
+  const { pod, spec, path } = container
   const program = missingProgram(message)
   if (program) {
     const source = context.podSource(pod, [...path, 'command'], [...path, 'args'])
@@ -131,7 +142,7 @@ export function startErrorVerdict(
     ? 'volumeMounts'
     : /exec: |no command specified/.test(message)
       ? 'command'
-      : /OOM-killed|memory limit/.test(message) && 'resources'
+      : /memory limit/.test(message) && 'resources'
   const quoted = message.replace(/ \(pod: .*\)$/, '').replace(/^.*(process|init): /, '')
   const source = field ? context.podSource(pod, [...path, field]) : undefined
   return stuck({ type: 'cannotStart', message: quoted }, source, message)

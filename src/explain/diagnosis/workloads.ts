@@ -20,7 +20,7 @@ import { dataRemark } from './mounts'
 import { overloadVerdict } from './overload'
 import { examinePod, type PodFinding } from './pods'
 import { refusalVerdict } from './refusals'
-import { livenessRemark, rootPasswordRemark } from './remarks'
+import { livenessRemark, podNamesRemark, rootPasswordRemark } from './remarks'
 import { fieldSource, ok, stuck, waiting, worst } from './verdict'
 
 export type WorkloadVerdict = Verdict & { readonly counts: Counts }
@@ -294,7 +294,8 @@ function servingVerdict(
     livenessRemark(context, pods) ??
     context.once(dropRemarks).get(workload) ??
     rootPasswordRemark(context, pods[0]) ??
-    dataRemark(context, pods[0])
+    dataRemark(context, pods[0]) ??
+    podNamesRemark(context, pods[0])
   )
 }
 

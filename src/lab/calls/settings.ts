@@ -122,7 +122,7 @@ function projectionsOf({ configMap, secret, projected }: Volume): readonly Proje
   })
 }
 
-/** Returns the files from ConfigMaps and Secrets, each with the index of its mount. */
+/** Returns the files from ConfigMaps and Secrets, each with its path in its mount, and that mount's index. */
 export function mountedFilesOf(caller: Caller) {
   return (caller.container.volumeMounts ?? []).flatMap((mount, index) => {
     const volume = caller.spec.volumes?.find(({ name }) => name === mount.name)
@@ -131,7 +131,12 @@ export function mountedFilesOf(caller: Caller) {
       const files = items ?? data.keys().map((key) => ({ key, path: key }))
       return files
         .filter(({ path }) => !mount.subPath || `${path}/`.startsWith(`${mount.subPath}/`))
-        .map(({ key }) => ({ index, from: { kind, name, key }, text: data.get(key) ?? '' }))
+        .map(({ key, path }) => ({
+          index,
+          file: path,
+          from: { kind, name, key },
+          text: data.get(key) ?? '',
+        }))
     })
   })
 }

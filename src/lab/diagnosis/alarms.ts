@@ -4,7 +4,7 @@ import type { Micros } from '../../sim/time'
 import { groupBy } from '../../std/group-by'
 import { endOfLine } from '../explanations/result'
 import { formatCount, formatList } from '../explanations/words'
-import { traitsOf } from './causes'
+import { pluralOf, traitsOf } from './causes'
 import { areStaggered, type Entry } from './diagnosis'
 import { leadText, longText, problemsOf, sourceText } from './text'
 import { machineNames } from './wording'
@@ -95,8 +95,9 @@ function machineAlarms(entries: readonly Entry[], now: Micros): readonly Alarm[]
   const machines = problemsOf({ entries })
     .filter((one) => one.type === 'machine' && isAlarm(one))
     .sort((a, b) => rank(a) - rank(b))
-  return [...groupBy(machines, ({ cause }) => cause?.type ?? '')].flatMap(([type, group]) => {
-    const { plural } = traitsOf(group[0]?.cause)
+  const groups = groupBy(machines, ({ cause }) => pluralOf(cause) ?? cause?.type ?? '')
+  return [...groups].flatMap(([type, group]) => {
+    const plural = pluralOf(group[0]?.cause)
     if (group.length === 1 || !plural)
       return group
         .slice(0, type === 'linkCut' ? 1 : 2)

@@ -28,8 +28,6 @@ export interface CauseTraits {
   readonly isInStatus?: true
   /** The mark on the card of the entry's machine. `podTraffic`: its pods lose packets while it stays Ready. */
   readonly mark?: 'podTraffic'
-  /** What follows the names of several machines with this cause, such as `are off`. */
-  readonly plural?: string
   /** The control plane is down, and these words name the machines that it waits for. */
   readonly isOutage?: true
   /** Only one caller's requests fail. */
@@ -51,6 +49,8 @@ export type Wording<Figures> = (figures: Figures, when: string) => Words
 
 export interface CauseRow<Figures> extends CauseTraits {
   readonly words: Wording<Figures>
+  /** What follows the names of several machines with this cause, such as `are off`. */
+  readonly plural?: (figures: NoInfer<Figures>) => string
   /** Undefined if the entry's type and wait say enough. */
   readonly waitsFor?: (figures: NoInfer<Figures>) => CauseWait
 }

@@ -41,3 +41,7 @@ export const traitsOf = (cause: Cause | undefined): CauseTraits => (cause ? rowO
 /** Undefined if there is no cause, or if its row names no wait. */
 export const causeWaitOf = (cause: Cause | undefined): CauseWait | undefined =>
   cause && rowOf(cause).waitsFor?.(cause)
+
+/** Undefined if there is no cause, or if each machine with it needs its own sentence. */
+export const pluralOf = (cause: Cause | undefined): string | undefined =>
+  cause && rowOf(cause).plural?.(cause)

@@ -26,6 +26,13 @@ type ProbeFigures = In & {
   readonly detail: string
 }
 
+/** Explains the two units that people write by mistake. Empty for any other. */
+function unitText(limit: string): string {
+  const [, amount, unit] = /^([\d.]+)(m?)$/.exec(limit) ?? []
+  if (unit === 'm') return ` The unit m is a thousandth of a byte, so you may mean ${amount}Mi.`
+  return unit === '' ? ` Without a unit it counts bytes, so you may mean ${amount}Mi.` : ''
+}
+
 export const containerCauses = {
   image: ({ image, problem }: { image: string; problem: PullProblem }) => pullTexts[problem](image),
   localImage: ({ image, advice }: { image: string; advice: string }) => [
@@ -57,6 +64,10 @@ export const containerCauses = {
   cannotStart: ({ message }: { message: string }) => [
     "can't start",
     `The pod can't start, and its kubelet reports ${quote(message)}.`,
+  ],
+  limitTooLow: ({ limit }: { limit: string }) => [
+    'memory limit too low',
+    `No container can start within the memory limit of ${limit}.${unitText(limit)}`,
   ],
   jobKeepsRunning: ({ container, other }: In & { other: string }) => [
     'never finishes',

@@ -21,28 +21,33 @@ const routeBlockTexts = {
   switchedOff: 'The route controller is switched off.',
 } as const
 
+type NetworkTrouble = { readonly agent?: string | undefined; readonly reason: string }
+
+const networkText = ({ agent, reason }: NetworkTrouble) =>
+  `no network for new pods${agent ? `, because ${agent} doesn't run there` : ''}. ${reason}`
+
 export const machineCauses = {
   off: row({
     words: ({ machine, isNodeReady }: On & { isNodeReady: boolean }) => [
       'off',
       `${machine} is off${isNodeReady ? ', but its Node is still Ready' : ''}.`,
     ],
-    plural: 'are off',
+    plural: () => 'are off',
   }),
   booting: row({
     words: ({ machine }: On) => ['starting', `${machine} is starting.`],
-    plural: 'are starting',
+    plural: () => 'are starting',
   }),
   shuttingDown: row({
     words: ({ machine }: On) => ['shutting down', `${machine} is shutting down.`],
-    plural: 'are shutting down',
+    plural: () => 'are shutting down',
   }),
   cutOff: row({
     words: ({ machine, isNodeReady }: On & { isNodeReady: boolean }) => [
       'cut off',
       `${machine} is cut off from the control plane${isNodeReady ? ', but its Node is still Ready' : ''}.`,
     ],
-    plural: 'are cut off from the control plane',
+    plural: () => 'are cut off from the control plane',
   }),
   linkCut: ({ machine, others }: On & { others: Names }) => [
     'link cut',
@@ -105,11 +110,11 @@ export const machineCauses = {
   ],
   reset: row({
     words: ({ machine }: On) => ['reset', `${machine} is waiting for kubeadm join.`],
-    plural: 'are waiting for kubeadm join',
+    plural: () => 'are waiting for kubeadm join',
   }),
   joining: row({
     words: ({ machine }: On) => ['joining', `${machine} is on, and its Node will be Ready soon.`],
-    plural: 'will be Ready soon',
+    plural: () => 'will be Ready soon',
   }),
   noNode: ({ machine }: On) => ['no Node', `${machine} is on, but has no Node.`],
   noMachine: ({ machine }: On) => ['no machine', `Node ${machine} has no machine anymore.`],
@@ -117,12 +122,22 @@ export const machineCauses = {
     'no pod network',
     `${machine} is NotReady without a pod network.`,
   ],
+  /** `agent` is the network plugin's DaemonSet, if its pod is at fault. `reason` has whole sentences. */
+  networkFails: row({
+    words: ({ machine, ...trouble }: On & NetworkTrouble) => [
+      'no pod network',
+      `${machine} has ${networkText(trouble)}`,
+    ],
+    plural: (trouble) => `have ${networkText(trouble).replace(/\.$/, '')}`,
+    mark: 'podTraffic',
+    waitsFor: () => waitingFor('the pod network'),
+  }),
   notReady: row({
     words: ({ machine, message }: On & { message: string }) => [
       'NotReady',
       `${machine} is NotReady${message && `, with ${quote(message)}`}.`,
     ],
-    plural: 'are NotReady',
+    plural: () => 'are NotReady',
   }),
   pressure: ({ machine, condition }: On & { condition: string }) => [
     condition,

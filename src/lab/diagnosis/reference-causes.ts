@@ -5,6 +5,10 @@ import { type LostForward, lostForwardText } from '../traffic/port-forward'
 import { row, type Table, waitingFor, waitingForMachines } from './cause-row'
 import { type Names, names, namesMax, type On, quote } from './wording'
 
+type Remedy = { readonly command: string | undefined }
+
+const remedyText = (command: string | undefined) => (command ? ` Run ${quote(command)}.` : '')
+
 export const referenceCauses = {
   applying: row({
     words: () => ['applying', 'The rest of the manifest is still being applied.'],
@@ -111,12 +115,35 @@ export const referenceCauses = {
     ],
     isMendable: true,
   }),
-  /** A remark. */
-  noAddress: () => ['no address', 'No load balancer has given it an external address.'],
-  /** A remark. `what` is such as `an ingress controller`. */
-  notInstalled: ({ what }: { what: string }) => [
+  /** A remark. `command` is undefined if this cluster has no usual remedy. */
+  noAddress: ({ command }: Remedy) => [
     'no address',
-    `It gets no address, because the cluster has no ${what}.`,
+    `No load balancer has given it an external address.${remedyText(command)}`,
+  ],
+  notAdvertised: row({
+    words: (lack: { address: string; pool: string; namespace: string }) => [
+      'address not announced',
+      `No node announces its external address ${lack.address}, because no L2Advertisement in ${lack.namespace} covers the pool ${lack.pool}.`,
+    ],
+    isMendable: true,
+  }),
+  /** A remark. `what` is such as `ingress controller`. */
+  notInstalled: ({ what, command }: Remedy & { what: string }) => [
+    'no address',
+    `It gets no address, because the cluster has no ${what}.${remedyText(command)}`,
+  ],
+  /** A remark. `meant` is a headless Service that selects the pods. */
+  noPodNames: ({
+    field,
+    name,
+    meant,
+  }: {
+    field: string
+    name: string
+    meant?: string | undefined
+  }) => [
+    'no DNS names',
+    `It gets no DNS names for its pods, because its ${field} is ${name}, and no Service has that name.${meant ? ` The headless Service is called ${meant}.` : ''}`,
   ],
   /** The words of `explain/storage`. */
   storage: row({

@@ -4,7 +4,14 @@ import { type Micros, seconds } from '../../sim/time'
 import { countdownText } from '../explanations/caption'
 import { formatCount } from '../explanations/words'
 import { traitsOf, wordsOf } from './causes'
-import { type Diagnosis, type Entry, objectId, type Source, type Verdict } from './diagnosis'
+import {
+  type Diagnosis,
+  type Entry,
+  machineId,
+  objectId,
+  type Source,
+  type Verdict,
+} from './diagnosis'
 
 const guessNotice = "That is a guess, because the image's program isn't known."
 
@@ -18,8 +25,8 @@ export function longText({ cause, wait, isGuess, via }: Verdict, now: Micros): s
   // The words stay the same while the component acts on its deadline.
   const when = left > -seconds(1) ? ` in ${countdownText(Math.max(0, left))}` : ''
   const [, text] = wordsOf(cause, when)
-  // The words of the control plane and of DNS name their subject themselves.
-  const need = via?.includes('/') && `It needs ${via}.`
+  // The words of the control plane, of DNS and of a machine name their subject themselves.
+  const need = via?.includes('/') && !via.startsWith(machineId('')) && `It needs ${via}.`
   return [need, text, isGuess && guessNotice].filter(Boolean).join(' ')
 }
 

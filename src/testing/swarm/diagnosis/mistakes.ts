@@ -74,6 +74,7 @@ const programs: Mistakes = {
       '$meta.annotations': { 'kubarium.io/behavior': 'memory=200Mi' },
     },
   }),
+  'a memory limit without a unit': set(`${web}.resources`, { limits: { memory: '256' } }),
   'runAsNonRoot with an image for root': set('$container.securityContext', { runAsNonRoot: true }),
   "runAsNonRoot in the pod's context": set('$pod.securityContext', { runAsNonRoot: true }),
   'a read-only root file system': set(`${web}.securityContext`, { readOnlyRootFilesystem: true }),
