@@ -6,7 +6,7 @@ import type { ProcessEnv } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
 import { type Micros, seconds } from '../../sim/time'
 
-/** How long a volume mount waits for the initial list of a ConfigMap or Secret. */
+/** How long a read waits for the initial list of a ConfigMap or Secret. */
 const syncTimeout: Micros = seconds(1)
 
 /** Identifies a ConfigMap or Secret. */
@@ -18,6 +18,7 @@ export interface ConfigSource {
 
 interface Watched {
   readonly informer: Informer<ConfigMap | Secret>
+  /** One for each reference by a pod on this node. The entry is dropped with the last. */
   readonly listeners: Set<() => void>
 }
 
@@ -25,8 +26,8 @@ const keyOfSource = ({ ref, namespace, name }: ConfigSource) =>
   `${ref.resource}/${namespace}/${name}`
 
 /**
- * Watches the ConfigMaps and Secrets that pods mount: one watch per object, for as long as a pod on
- * this node uses it. The kubelet's watch-based manager (`pkg/kubelet/util/manager`).
+ * Caches the ConfigMaps and Secrets that pods refer to: one watch per object, for as long as a pod on
+ * this node refers to it. The kubelet's watch-based manager (`pkg/kubelet/util/manager`).
  */
 export class ConfigWatch {
   readonly #env: ProcessEnv
@@ -39,8 +40,8 @@ export class ConfigWatch {
   }
 
   /**
-   * Calls `onChange` whenever the object changes after the initial list. Returns a function that
-   * unsubscribes.
+   * Adds a reference, and calls `onChange` whenever the object changes after the initial list.
+   * Returns a function that removes the reference.
    */
   subscribe(source: ConfigSource, onChange: () => void): () => void {
     const key = keyOfSource(source)
@@ -57,15 +58,19 @@ export class ConfigWatch {
 
   /**
    * Returns the cached copy of a watched object. Undefined if the object doesn't exist; an error
-   * message if the cache did not sync in time.
+   * message if the cache did not sync in time. Reading an immutable object ends its watch, so the
+   * copy outlives the object's deletion, and hides a new object of the same name.
    */
   *read<T extends ConfigMap | Secret>(source: ConfigSource): Task<T | string | undefined> {
-    const { ref, namespace, name } = source
     const informer = this.#watched.get(keyOfSource(source))?.informer
     if (!informer?.hasSynced.done) yield* this.#waitForSync(informer)
-    if (informer?.hasSynced.done) return informer.store.get(`${namespace}/${name}`) as T | undefined
-    const kind = ref.resource.slice(0, -1)
-    return `failed to sync ${kind} cache: timed out waiting for the condition`
+    if (!informer?.hasSynced.done) {
+      const kind = source.ref.resource.slice(0, -1)
+      return `failed to sync ${kind} cache: timed out waiting for the condition`
+    }
+    const object = this.peek<T>(source)
+    if (object?.immutable) informer.stop()
+    return object
   }
 
   /** Returns the cached copy of a watched object, without waiting. Undefined if there is none. */

@@ -269,7 +269,7 @@ export class PodWorker {
     }
     this.#reportStatus(cri, false)
     if (this.#probes.awaitsSync) this.#wakeAfter(this.#resyncDelay())
-    this.#volumes.onSync()
+    this.#volumes.onSync(cri)
     this.#resize(cri)
     if (shouldRestartAll(this.#view(cri))) yield* this.#removeAllContainers(cri)
     let actions = computePodActions(this.#view(cri))
@@ -409,8 +409,7 @@ export class PodWorker {
     let hasStartedAny = false
     const backOffs: Micros[] = []
     const starter = new ContainerStarter(this.#context, kill)
-    const isMounted = this.#volumes.configVolumes && this.#volumes.mountManaged()
-    if (!isMounted && !(yield* this.#mount())) return hasStartedAny
+    if (!(yield* this.#mount())) return hasStartedAny
     for (const container of start) {
       const sandbox = sandboxOf(cri.pod(this.uid))
       const { configVolumes } = this.#volumes
@@ -420,7 +419,7 @@ export class PodWorker {
         this.#pod,
         container,
         sandbox,
-        configVolumes,
+        this.#volumes,
         (future) => this.#waitInterruptibly(future),
       )
       if (outcome.ok) {

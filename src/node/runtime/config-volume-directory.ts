@@ -22,7 +22,7 @@ export function configVolumeDirectory(
   const mode = gid === 0 ? 0o755 : 0o2775
   const timestamped = newDirectory({ gid, mode, modified: now })
   for (const [path, content] of Object.entries(files)) addFile(timestamped, path, content, volume)
-  if (!withSymlinks) return timestamped
+  if (!withSymlinks) return addSubPathDirectories(timestamped, volume)
   const directory = newDirectory({ gid, mode: gid === 0 ? 0o1777 : 0o3777, modified: now })
   const name = `..${formatMicroTime(now).replace('Z', '').replace(/[-:T]/g, '_')}`
   directory.entries.set(name, timestamped)
@@ -30,7 +30,29 @@ export function configVolumeDirectory(
   for (const entry of timestamped.entries.keys()) {
     directory.entries.set(entry, newLink(`..data/${entry}`, { modified: now }))
   }
-  return directory
+  return addSubPathDirectories(directory, volume)
+}
+
+function addSubPathDirectories(top: Directory, { directories = [] }: ConfigVolumeFiles): Directory {
+  const metadata = { gid: top.gid, mode: 0o777, modified: top.modified }
+  for (const path of directories) makeDirectories(top, path.split('/'), metadata)
+  return top
+}
+
+/** Returns the directory at a path. Replaces whatever is in its way. */
+function makeDirectories(
+  top: Directory,
+  segments: readonly string[],
+  metadata: Pick<Directory, 'gid' | 'mode' | 'modified'>,
+): Directory {
+  let parent = top
+  for (const segment of segments) {
+    const found = parent.entries.get(segment)
+    const next = found?.type === 'folder' ? found : newDirectory(metadata)
+    parent.entries.set(segment, next)
+    parent = next
+  }
+  return parent
 }
 
 function addFile(
@@ -43,20 +65,12 @@ function addFile(
   const segments = path.split('/').filter((segment) => segment !== '')
   const name = segments.pop()
   if (name === undefined) return
-  let parent = directory
-  for (const segment of segments) {
-    const next = parent.entries.get(segment)
-    if (next?.type === 'folder') parent = next
-    else {
-      const created = newDirectory({ gid, mode: directory.mode, modified: directory.modified })
-      parent.entries.set(segment, created)
-      parent = created
-    }
-  }
+  const { modified } = directory
+  const parent = makeDirectories(directory, segments, { gid, mode: directory.mode, modified })
   // With an `fsGroup`, the owner and the group can always read the file.
   const requestedMode = modes?.[path] ?? mode
   const effectiveMode = gid === 0 ? requestedMode : requestedMode | 0o440
-  const metadata = { gid, mode: effectiveMode, modified: directory.modified }
+  const metadata = { gid, mode: effectiveMode, modified }
   const isText = typeof content === 'string'
   parent.entries.set(name, isText ? newFile(content, metadata) : newLazyFile(content, metadata))
 }

@@ -99,6 +99,8 @@ export interface ConfigVolumeFiles {
   readonly modes?: { readonly [path: string]: number }
   /** The group that owns the files and may read them: the pod's `fsGroup`. */
   readonly group?: number
+  /** The directories that were created for missing subPaths. They hide later files of their names. */
+  readonly directories?: readonly string[]
 }
 
 export interface Mount {

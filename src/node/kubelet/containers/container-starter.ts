@@ -33,8 +33,8 @@ import type { ContainerTarget } from '../probes/http-get'
 import { isStatic } from '../static-pods/static-pods'
 import { withVolumeGroups } from '../volumes/managed-volumes'
 import { mountsOf } from '../volumes/pod-directories'
+import type { PodVolumes } from '../volumes/pod-volumes'
 import { expandSubPaths } from '../volumes/sub-paths'
-import type { ConfigVolumes } from '../volumes/volumes'
 import { behaviorWarnings, callScopeOf, type FetchedConfigs } from './call-scope'
 import { configRefs, containerConfig, containerEnv, type EnvResult } from './container-config'
 import { readEnvFile } from './env-file'
@@ -112,7 +112,7 @@ export class ContainerStarter {
     pod: Pod,
     container: Container,
     sandbox: SandboxStatus,
-    configVolumes: ConfigVolumes,
+    volumes: PodVolumes,
     interruptible: Interruptible,
   ): Task<StartOutcome> {
     const { recorder, puller, runtime, statusManager } = this.#context
@@ -144,6 +144,7 @@ export class ContainerStarter {
     const withSubPath = expandSubPaths(container, env.env)
     if (typeof withSubPath === 'string') return fail('CreateContainerConfigError', withSubPath)
     const managed = this.#context.volumeManager.current?.mountedVolumes(pod.metadata.uid ?? '')
+    const configVolumes = volumes.prepareSubPaths(withSubPath)
     const mounts = mountsOf(pod, withSubPath, {
       configVolumes,
       managed,
@@ -183,6 +184,7 @@ export class ContainerStarter {
     )
     if (!started) return interrupted
     if (!started.ok) return fail('RunContainerError', started.error)
+    volumes.updateContainers(configVolumes)
     recorder.event(pod, 'Normal', 'Started', 'Container started', path)
     this.#context.env.causes.current = recordPodAction(this.#context.env, pod, {
       verb: 'start',
@@ -256,21 +258,26 @@ export class ContainerStarter {
       allocatable: allocatable(),
       readEnvFile: (ref: FileKeySelector) => readEnvFile(machineFiles(this.#context.env), pod, ref),
     }
-    fetched.configMaps = yield* this.#fetch<ConfigMap>(CONFIGMAPS, pod, refs.configMaps)
-    fetched.secrets = yield* this.#fetch<Secret>(SECRETS, pod, refs.secrets)
+    const configMaps = yield* this.#read<ConfigMap>(CONFIGMAPS, pod, refs.configMaps)
+    if (typeof configMaps === 'string') return { ok: false, error: configMaps }
+    const secrets = yield* this.#read<Secret>(SECRETS, pod, refs.secrets)
+    if (typeof secrets === 'string') return { ok: false, error: secrets }
+    fetched.configMaps = configMaps
+    fetched.secrets = secrets
     return containerEnv(pod, container, fetched, context)
   }
 
-  *#fetch<T extends ConfigMap | Secret>(
+  /** Returns the node's cached copies of the objects that exist, or the cache's error message. */
+  *#read<T extends ConfigMap | Secret>(
     ref: ResourceRef<T>,
-    pod: Pod,
+    { metadata: { namespace = 'default' } }: Pod,
     names: readonly string[],
-  ): Task<Map<string, T>> {
+  ): Task<Map<string, T> | string> {
     const found = new Map<string, T>()
     for (const name of names) {
-      const where = { namespace: pod.metadata.namespace, name }
-      const result = yield* this.#context.client.get(ref, where, '0')
-      if (result.ok) found.set(name, result.value)
+      const object = yield* this.#context.configs.read<T>({ ref, namespace, name })
+      if (typeof object === 'string') return object
+      if (object) found.set(name, object)
     }
     return found
   }

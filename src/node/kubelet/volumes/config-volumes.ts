@@ -1,7 +1,10 @@
-// Finds the sources of a pod's config volumes: configMap, secret, downwardAPI and projected.
+// Finds the sources of a pod's variables, and of its config volumes: configMap, secret, downwardAPI
+// and projected.
 import type { DownwardAPIVolumeFile, Pod } from '../../../api/generated/core-v1'
 import { CONFIGMAPS, SECRETS } from '../../../api/resources'
 import type { ConfigSource } from '../config-watch'
+import { configRefs } from '../containers/container-config'
+import { allContainersOf } from './managed-volumes'
 
 /**
  * The ConfigMap with the cluster's CA certificate, which nearly every pod mounts. The kubelet has
@@ -17,7 +20,7 @@ export function configSources({ metadata, spec }: Pod): readonly ConfigSource[] 
   const { namespace = 'default' } = metadata
   const sources: ConfigSource[] = []
   const add = (ref: ConfigSource['ref'], name: string | undefined) => {
-    if (name === undefined || name === rootCaConfigMap) return
+    if (name === undefined || (ref === CONFIGMAPS && name === rootCaConfigMap)) return
     sources.push({ ref, namespace, name })
   }
   for (const { configMap, secret, projected } of spec?.volumes ?? []) {
@@ -28,6 +31,21 @@ export function configSources({ metadata, spec }: Pod): readonly ConfigSource[] 
       add(SECRETS, source.secret?.name)
     }
   }
+  return sources
+}
+
+/** Returns the ConfigMaps and Secrets that are read only when one of the pod's containers starts. */
+export function startSources(pod: Pod): readonly ConfigSource[] {
+  const { namespace = 'default' } = pod.metadata
+  const sources: ConfigSource[] = []
+  for (const container of allContainersOf(pod)) {
+    if (!container.env && !container.envFrom) continue
+    const { configMaps, secrets } = configRefs(container)
+    for (const name of configMaps) sources.push({ ref: CONFIGMAPS, namespace, name })
+    for (const name of secrets) sources.push({ ref: SECRETS, namespace, name })
+  }
+  for (const { name } of pod.spec.imagePullSecrets ?? [])
+    if (name) sources.push({ ref: SECRETS, namespace, name })
   return sources
 }
 

@@ -1,19 +1,21 @@
-import type { Pod } from '../../../api/generated/core-v1'
+import type { Container, Pod } from '../../../api/generated/core-v1'
 import type { Timer } from '../../../sim/process'
 import type { Future, Task } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import { jsonEqual } from '../../../std/json-equal'
 import { machineFiles } from '../../../userland/files/machine-files'
+import type { Cri } from '../../runtime/cri'
 import { addJitter } from '../backoff'
 import { periodOf } from '../configuration'
 import { nodeAddresses } from '../options'
 import type { PodContext } from '../pod-context'
 import { recordPodAction } from '../pod-steps'
 import { containerNamed } from '../pod-view'
-import { configSources, downwardItems } from './config-volumes'
+import { configSources, downwardItems, startSources } from './config-volumes'
 import { hasManagedVolumes, mountRetryMax, mountRetryMin, usedVolumesOf } from './managed-volumes'
 import { removeEmptyDirs, removePodDirectory, setUpDirectoryVolumes } from './pod-directories'
 import { PodTokens } from './pod-tokens'
+import { withSubPathDirectory } from './sub-paths'
 import { type ConfigVolumes, mountVolumes } from './volumes'
 
 /**
@@ -34,7 +36,8 @@ interface Owner {
 
 /**
  * Sets up one pod's volumes before its containers start, and updates them when their sources
- * change. The per-pod part of the kubelet's volume manager.
+ * change. The per-pod part of the kubelet's volume manager. It also holds the pod's references to
+ * the node's cache of ConfigMaps and Secrets.
  */
 export class PodVolumes {
   readonly #context: PodContext
@@ -48,7 +51,9 @@ export class PodVolumes {
   #isStale = false
   /** The pod's last sync, or the next periodic one once a source has changed. */
   #syncAt: Micros = 0
+  /** Undefined until the pod's first sync. */
   #unsubscribes: readonly (() => void)[] | undefined
+  #isReleased = false
 
   constructor(context: PodContext, owner: Owner) {
     this.#context = context
@@ -59,6 +64,15 @@ export class PodVolumes {
   /** The files of the pod's config volumes. Undefined until they are set up. */
   get configVolumes(): ConfigVolumes | undefined {
     return this.#configVolumes
+  }
+
+  /**
+   * When the files next follow their sources, on the monotonic clock: at the pod's next periodic
+   * sync, or at the retry of a failed update. Undefined while they match the node's cache.
+   */
+  get refreshAt(): Micros | undefined {
+    const isBehind = this.#isStale || this.#retryDelay !== mountRetryMin
+    return isBehind && this.#updateTimer ? this.#updateAt : undefined
   }
 
   /**
@@ -79,42 +93,102 @@ export class PodVolumes {
   }
 
   /**
-   * Sets up the pod's config, emptyDir and hostPath volumes. Returns the delay before a retry on
-   * failure, or undefined on success.
+   * Sets up the pod's config, emptyDir and hostPath volumes, or updates them if a source has changed.
+   * Returns the delay before a retry if they aren't mounted. A failed update keeps the old files.
    */
   *mount(): Task<Micros | undefined> {
-    const { recorder, configs, options, allocatable, env } = this.#context
+    if (!this.#configVolumes) return yield* this.#setUp()
+    if (this.#isStale) yield* this.#update()
+    return undefined
+  }
+
+  /**
+   * Creates a starting container's missing subPaths in the config volumes, and returns these
+   * volumes. The config part of the kubelet's `makeMounts`.
+   */
+  prepareSubPaths({ volumeMounts = [] }: Container): ConfigVolumes {
+    const before = this.#configVolumes
+    for (const { name, subPath } of volumeMounts) {
+      if (!subPath) continue
+      this.#configVolumes = this.#configVolumes?.map((volume) =>
+        volume.name === name ? withSubPathDirectory(volume, subPath) : volume,
+      )
+    }
+    this.updateContainers(before)
+    return this.#configVolumes ?? []
+  }
+
+  /**
+   * Gives the running containers each config volume that differs from `before`. A subPath mount keeps
+   * the contents that it had when the container started.
+   */
+  updateContainers(before: ConfigVolumes | undefined): void {
+    const { cri } = this.#context.runtime
+    if (!cri || !this.#configVolumes || this.#configVolumes === before) return
+    const changed = this.#configVolumes.filter((volume) => !before?.includes(volume))
+    const { pod } = this.#owner
+    for (const { id, state, config } of cri.pod(pod.metadata.uid ?? '').containers) {
+      if (state !== 'running') continue
+      for (const mount of containerNamed(pod, config.name)?.volumeMounts ?? []) {
+        const configVolume = changed.find(({ name }) => name === mount.name)
+        if (mount.subPath || mount.subPathExpr || !configVolume) continue
+        cri.updateVolume(id, mount.mountPath.replace(/\/+$/, ''), configVolume)
+      }
+    }
+  }
+
+  /** Writes the volumes. Returns the delay before a retry if one has failed. */
+  *#setUp(): Task<Micros | undefined> {
+    const { configs, options, allocatable } = this.#context
     const pod = this.#owner.pod
     const { nodeName } = options
     const downward = { hostIps: nodeAddresses(options), nodeName, allocatable: allocatable() }
     const sources = { configs, tokens: this.#tokens, downward, rootCertificate: options.rootCa }
-    this.#unsubscribes ??= configSources(pod).map((source) =>
-      configs.subscribe(source, () => this.#onSourceChange()),
-    )
-    const mounted = yield* mountVolumes(sources, pod)
+    this.#isStale = false
+    const before = this.#configVolumes
+    const { volumes, errors } = yield* mountVolumes(sources, pod, before)
+    if (this.#isReleased) return undefined
+    if (!volumes) return this.#reportFailure(errors)
     const hasDirectories = pod.spec.volumes?.some(({ emptyDir, hostPath }) => emptyDir ?? hostPath)
-    const setUpError = mounted.ok && hasDirectories && setUpDirectoryVolumes(pod, this.#context)
-    if (!mounted.ok || setUpError) {
-      const message = mounted.ok ? `${setUpError}` : mounted.message
-      recorder.event(pod, 'Warning', 'FailedMount', message)
-      if (this.#retryDelay === mountRetryMin) {
-        env.causes.current = recordPodAction(env, pod, {
-          verb: 'startFailed',
-          text: "couldn't mount a volume for {pod}",
-          reason: 'FailedMount',
-          error: message,
-        })
-      }
-      const delay = this.#retryDelay
-      this.#retryDelay = Math.min(delay * 2, mountRetryMax)
-      return delay
-    }
-    this.#configVolumes = mounted.volumes
+    const error = !before && hasDirectories && setUpDirectoryVolumes(pod, this.#context)
+    if (error) return this.#reportFailure([error])
+    this.#configVolumes = volumes
+    this.updateContainers(before)
+    if (errors.length > 0) return this.#reportFailure(errors)
     this.#retryDelay = mountRetryMin
     const { renewIn } = this.#tokens
     if (renewIn !== undefined)
       this.#scheduleUpdate(Math.max(renewIn, updateDelayMax(this.#context)))
     return undefined
+  }
+
+  /** Records the `FailedMount` events, and returns the delay before a retry. */
+  #reportFailure(messages: readonly string[]): Micros {
+    const { recorder, env } = this.#context
+    const { pod } = this.#owner
+    for (const message of messages) recorder.event(pod, 'Warning', 'FailedMount', message)
+    const delay = this.#retryDelay
+    if (delay === mountRetryMin) {
+      env.causes.current = recordPodAction(env, pod, {
+        verb: 'startFailed',
+        text: "couldn't mount a volume for {pod}",
+        reason: 'FailedMount',
+        error: messages[0],
+      })
+    }
+    this.#retryDelay = Math.min(delay * 2, mountRetryMax)
+    return delay
+  }
+
+  /** Replaces the pod's references to the node's cache. The kubelet's `RegisterPod`. */
+  #register(): void {
+    const { configs } = this.#context
+    const { pod } = this.#owner
+    const earlier = this.#unsubscribes ?? []
+    this.#unsubscribes = configSources(pod)
+      .map((source) => configs.subscribe(source, () => this.#onSourceChange()))
+      .concat(startSources(pod).map((source) => configs.subscribe(source, () => {})))
+    for (const unsubscribe of earlier) unsubscribe()
   }
 
   /**
@@ -123,9 +197,11 @@ export class PodVolumes {
    */
   onPodUpdate(before: Pod): void {
     const now = this.#owner.pod
-    // An ephemeral container may be the first to use a volume.
-    if (now.spec.ephemeralContainers && usedVolumesOf(now).length > usedVolumesOf(before).length)
-      this.#configVolumes = undefined
+    // An ephemeral container may be the first to use a volume, a ConfigMap or a Secret.
+    if (now.spec.ephemeralContainers?.length !== before.spec.ephemeralContainers?.length) {
+      if (usedVolumesOf(now).length > usedVolumesOf(before).length) this.#configVolumes = undefined
+      if (this.#unsubscribes && !this.#isReleased) this.#register()
+    }
     const isSame = (field: 'labels' | 'annotations') =>
       jsonEqual(now.metadata[field], before.metadata[field])
     if (isSame('labels') && isSame('annotations')) return
@@ -141,7 +217,8 @@ export class PodVolumes {
 
   /** Stops updating the volumes of a pod that has ended, and deletes its emptyDir volumes. */
   release(): void {
-    this.#updateTimer?.cancel()
+    this.#isReleased = true
+    this.#cancelUpdate()
     this.#configVolumes = undefined
     for (const unsubscribe of this.#unsubscribes ?? []) unsubscribe()
     this.#unsubscribes = []
@@ -160,9 +237,16 @@ export class PodVolumes {
   }
 
   /** Each sync of the pod updates its files, and starts a new period. */
-  onSync(): void {
-    this.#syncAt = this.#context.env.clock.monotonic()
+  onSync(cri: Cri): void {
+    const { env, restartedAt } = this.#context
+    this.#syncAt = env.clock.monotonic()
     if (this.#isStale) this.#scheduleUpdate(0)
+    if (this.#unsubscribes) return
+    this.#register()
+    if (restartedAt === undefined) return
+    // A restarted kubelet takes over the volumes of the containers that are still running.
+    const { containers } = cri.pod(this.#owner.pod.metadata.uid ?? '')
+    if (containers.some(({ state }) => state === 'running')) this.#scheduleUpdate(0)
   }
 
   #onSourceChange(): void {
@@ -184,34 +268,17 @@ export class PodVolumes {
     if (this.#updateTimer && this.#updateAt <= at) return
     this.#updateTimer?.cancel()
     this.#updateAt = at
-    this.#updateTimer = env.clock.after(
-      delay,
-      () => {
-        this.#updateTimer = undefined
-        env.spawn(this.#update())
-      },
-      'kubelet.volumes',
-    )
+    this.#updateTimer = env.clock.after(delay, () => env.spawn(this.#update()), 'kubelet.volumes')
   }
 
-  /**
-   * Updates the config volumes in running containers. A subPath mount keeps the contents that it
-   * had when the container started.
-   */
+  #cancelUpdate(): void {
+    this.#updateTimer?.cancel()
+    this.#updateTimer = undefined
+  }
+
   *#update(): Task<void> {
-    this.#isStale = false
-    const retryDelay = yield* this.mount()
-    const cri = this.#context.runtime.cri
-    const pod = this.#owner.pod
-    if (retryDelay !== undefined || !cri || !this.#configVolumes) return
-    for (const { id, state, config } of cri.pod(pod.metadata.uid ?? '').containers) {
-      const container = containerNamed(pod, config.name)
-      if (state !== 'running' || !container) continue
-      for (const mount of container.volumeMounts ?? []) {
-        const configVolume = this.#configVolumes.find(({ name }) => name === mount.name)
-        if ((mount.subPath ?? mount.subPathExpr) || !configVolume) continue
-        cri.updateVolume(id, mount.mountPath.replace(/\/+$/, ''), configVolume)
-      }
-    }
+    this.#cancelUpdate()
+    const retryDelay = yield* this.#setUp()
+    if (retryDelay !== undefined) this.#scheduleUpdate(retryDelay)
   }
 }

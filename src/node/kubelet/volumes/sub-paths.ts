@@ -1,6 +1,7 @@
 import type { Container, VolumeMount } from '../../../api/generated/core-v1'
 import type { FileSystem } from '../../../userland/files/file-system'
 import { root } from '../../../userland/files/user'
+import type { ConfigVolumeFiles } from '../../runtime/cri'
 import { expandEnvReferences } from '../containers/container-config'
 import type { Environment } from '../containers/service-environment'
 
@@ -54,4 +55,20 @@ export function prepareSubPath(
     if (!isInVolume(path)) return 'failed to create subPath directory'
   }
   return undefined
+}
+
+/** Returns a config volume with a directory for the subPath, unless the volume has that name. */
+export function withSubPathDirectory(
+  volume: ConfigVolumeFiles,
+  subPath: string,
+): ConfigVolumeFiles {
+  const segments = subPath.split('/').filter((segment) => segment !== '' && segment !== '.')
+  const [first] = segments
+  // Names that start with two dots belong to the volume's own layout, as `..data` does.
+  if (first === undefined || first.startsWith('..')) return volume
+  const { files, directories = [] } = volume
+  const path = segments.join('/')
+  const hasFile = Object.keys(files).some((file) => file.split('/')[0] === first)
+  if (hasFile || directories.includes(path)) return volume
+  return { ...volume, directories: [...directories, path] }
 }

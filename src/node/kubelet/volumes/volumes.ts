@@ -24,9 +24,12 @@ import type { PodTokens } from './pod-tokens'
  */
 export type ConfigVolumes = readonly ConfigVolumeFiles[]
 
-export type MountResult =
-  | { readonly ok: true; readonly volumes: ConfigVolumes }
-  | { readonly ok: false; readonly message: string }
+export interface MountResult {
+  /** Undefined if a volume that has no files yet couldn't be set up. */
+  readonly volumes: ConfigVolumes | undefined
+  /** The `FailedMount` message of each volume that failed. */
+  readonly errors: readonly string[]
+}
 
 const missingConfigKey = 'configmap references non-existent config key'
 const missingSecretKey = 'references non-existent secret key'
@@ -53,20 +56,31 @@ export interface VolumeSources {
 /**
  * Builds the files of a pod's config volumes from ConfigMaps, Secrets, tokens and the downward API,
  * like `SetUp` in Kubernetes' volume plugins. A missing source that is not optional keeps the pod
- * from starting.
+ * from starting. A volume among the `mounted` ones is returned as it is if its files are unchanged,
+ * or can't be built.
  */
-export function* mountVolumes(sources: VolumeSources, pod: Pod): Task<MountResult> {
+export function* mountVolumes(
+  sources: VolumeSources,
+  pod: Pod,
+  mounted = noVolumes,
+): Task<MountResult> {
   let volumes: ConfigVolumes = noVolumes
+  const errors: string[] = []
   const group = pod.spec.securityContext?.fsGroup
   for (const volume of usedVolumesOf(pod)) {
     const result = yield* volumeFiles(sources, pod, volume)
+    const before = mounted.find(({ name }) => name === volume.name)
     if (typeof result === 'string') {
-      return {
-        ok: false,
-        message: `MountVolume.SetUp failed for volume "${volume.name}" : ${result}`,
-      }
+      errors.push(`MountVolume.SetUp failed for volume "${volume.name}" : ${result}`)
+      if (!before) return { volumes: undefined, errors }
+      volumes = volumes.concat(before)
+      continue
     }
     if (!result) continue
+    if (before) {
+      volumes = volumes.concat(haveSameFiles(before, result) ? before : { ...before, ...result })
+      continue
+    }
     const { configMap, secret, projected, downwardAPI } = volume
     const mode = (configMap ?? secret ?? projected ?? downwardAPI)?.defaultMode
     const { files, modes } = result
@@ -79,7 +93,13 @@ export function* mountVolumes(sources: VolumeSources, pod: Pod): Task<MountResul
           : 'downward-api'
     volumes = volumes.concat({ name: volume.name, plugin, files, modes, mode, group })
   }
-  return { ok: true, volumes }
+  return { volumes, errors }
+}
+
+function haveSameFiles({ files }: FileSet, other: FileSet): boolean {
+  const paths = Object.keys(files)
+  if (paths.length !== Object.keys(other.files).length) return false
+  return paths.every((path) => files[path] === other.files[path])
 }
 
 function* volumeFiles(
