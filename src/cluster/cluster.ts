@@ -155,6 +155,7 @@ export class Cluster {
       spec,
       extras,
       podsMax,
+      hasPolicyPlugin: () => this.#laptopProcess.hasPolicyPlugin,
       requestLog,
       writes: new WriteRecorder(
         this.sim,

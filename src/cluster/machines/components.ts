@@ -40,6 +40,7 @@ import { withHealth } from '../control-plane/secure-serving'
 import { commandFailed, etcdUnreachable } from '../control-plane/startup-failure'
 import type { Extras } from '../extras'
 import type { WriteRecorder } from '../write-recorder'
+import { minikubeGaps } from './minikube-gaps'
 
 const defaultNodePortRange = '30000-32767'
 const defaultSecurePort = 6443
@@ -63,6 +64,8 @@ export interface ControlPlaneOptions {
    * server's default limit.
    */
   readonly podsMax?: number | undefined
+  /** Whether `minikube start` has asked for a network plugin that enforces NetworkPolicies. */
+  readonly hasPolicyPlugin: () => boolean
 }
 
 /**
@@ -150,7 +153,7 @@ const cloudManager =
   }
 
 function apiserver(
-  { spec, podsMax, extras, requestLog }: ControlPlaneOptions,
+  { spec, podsMax, extras, requestLog, hasPolicyPlugin }: ControlPlaneOptions,
   master: number,
   gitVersion?: string,
 ): ComponentFactory {
@@ -201,6 +204,7 @@ function apiserver(
       plugins: switchedPlugins(flags),
       authorizationModes,
       podsMax,
+      creationGap: spec.installer === 'minikube' ? minikubeGaps(hasPolicyPlugin) : undefined,
       requestLog,
       loadAggregator: () => extras().Aggregator,
       customResources: () => extras().customResources,

@@ -26,6 +26,10 @@ export class LaptopProcess implements Process {
     return this.#laptop
   }
 
+  get hasPolicyPlugin(): boolean {
+    return this.#laptop?.installer.hasPolicyPlugin ?? false
+  }
+
   get labState(): Pick<LabState, 'browser' | 'webPage' | 'portForwards' | 'clusterRequest'> {
     const clusterRequest = this.#laptop?.installer.request
     const portForwards = this.#laptop?.forwards.running

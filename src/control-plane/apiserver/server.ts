@@ -88,6 +88,7 @@ export interface ApiServerOptions {
    * means `defaultPodsMax`.
    */
   readonly podsMax?: number | undefined
+  readonly creationGap?: Backend['creationGap']
   /** Undefined without an audit policy or a log path. */
   readonly audit?: Auditor | undefined
   /** Receives the user's requests, for the lab. */
@@ -335,6 +336,7 @@ function createBackend(
     eventLeases: new LeasePool(env, etcd, options.eventTtlSeconds ?? defaultEventTtlSeconds),
     admission: admissionChain(options.plugins),
     podsMax: options.podsMax ?? defaultPodsMax,
+    creationGap: options.creationGap,
     kubeletCertificate: options.kubeletCertificate,
     frontProxy: options.frontProxy,
     cel: options.cel,

@@ -26,6 +26,8 @@ export interface InstallerState {
   isCreated?: boolean
   isDeleted?: boolean
   hasTunnel?: boolean
+  /** Whether `minikube start --cni` has named a plugin that enforces NetworkPolicies. */
+  hasPolicyPlugin?: boolean
   request?: ClusterRequest | undefined
 }
 

@@ -29,6 +29,17 @@ describe('minikube', () => {
     expect(run('kubectl -n kube-system get deploy coredns')).toContain('1/1')
   })
 
+  it('warns that a real one ignores a NetworkPolicy, unless --cni names a plugin for it', () => {
+    const metadata = { name: 'open' }
+    const spec = { podSelector: {}, ingress: [{}] }
+    const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata, spec }
+    const create = `echo '${JSON.stringify(policy)}' | kubectl apply -f -; kubectl delete netpol open`
+    expect(run(create)).toMatch(/^Warning: .* a real minikube ignores it/m)
+    expect(run('lab gaps')).toContain('without --cni')
+    run('minikube start --cni calico')
+    expect(run(create)).not.toContain('Warning')
+  })
+
   it("has the cluster's CA in ~/.minikube", () => {
     run(`openssl genrsa -out a.key 2048; openssl req -new -key a.key -subj /CN=ann -out a.csr
 openssl x509 -req -in a.csr -CA .minikube/ca.crt -CAkey .minikube/ca.key -CAcreateserial -out a.crt

@@ -79,6 +79,7 @@ export function* start(call: MinikubeCall): Task<void> {
     `* Starting "${profile}" primary control-plane node in "${profile}" cluster\n`,
   )
   yield* createCluster(call, wanted)
+  host.state.hasPolicyPlugin ||= /--cni[= ]\S*(calico|cilium)/.test(args.join(' '))
   yield* labelWorkers(host)
   for (const name of flags.list('addons')) {
     if (typeof host.addOns(undefined)[name] === 'object') yield* setAddOn(call, name, 'enable')

@@ -7,6 +7,7 @@ import { timeoutStatus, tooManyRequestsStatus } from '../../../api/machinery/sta
 import type { Certificate } from '../../../api/pki/certificate'
 import type { RequestTrace } from '../../../api/request-trace'
 import type { ApiRequest, ApiResponse, Identity } from '../../../client/request'
+import type { Gap } from '../../../std/gap'
 import type { Authenticator } from '../authentication/authenticator'
 import type { Authorizer } from '../authorization/authorizer'
 import type { Freshness } from '../cache/cache-view'
@@ -36,6 +37,8 @@ export interface Backend extends StorageBackend {
   readonly admission: AdmissionChain
   /** The most pods that the cluster may have. This limit is Kubarium's, not Kubernetes'. */
   readonly podsMax: number
+  /** Returns how the real cluster would treat a new object differently. Its creator is warned. */
+  readonly creationGap?: ((kind: string | undefined) => Gap | undefined) | undefined
   /** The certificate that the API server presents to kubelets. Undefined if it has none. */
   readonly kubeletCertificate: Certificate | undefined
   /** Undefined if the server has no `--requestheader-client-ca-file`. */

@@ -6,6 +6,7 @@ import {
 import { formatTime } from '../../../api/machinery/time'
 import type { KubeObject } from '../../../api/object'
 import type { ApiResponse } from '../../../client/request'
+import { recordComponentGap } from '../../../sim/notices'
 import type { Task } from '../../../sim/task'
 import { parseJson } from '../../../std/json'
 import { freshnessTimeout } from '../cache/watch-cache'
@@ -66,7 +67,11 @@ export function* createObject(
     } finally {
       unlock()
     }
-    if (result.ok) return withWarnings(objectResponse(request, result.object, 201), warnings)
+    if (result.ok) {
+      const gap = isDryRun(request) ? undefined : backend.creationGap?.(object.kind)
+      const all = gap ? [...warnings, recordComponentGap(backend.env, gap)] : warnings
+      return withWarnings(objectResponse(request, result.object, 201), all)
+    }
     const isNameGenerated = object.metadata.generateName !== undefined && !nameIn(body)
     if (result.status.reason !== 'AlreadyExists' || !isNameGenerated)
       return errorResponse(result.status)
