@@ -20,7 +20,7 @@ import { knownDirectives } from './directives'
 import { Metrics } from './metrics'
 import { packetOf } from './packet'
 import type { PluginDeps, Query, Reply, Upstream } from './plugin'
-import { flagGap } from './support'
+import { extraArguments, flagGap } from './support'
 import { CorefileError } from './tokens'
 
 const defaultVersion = '1.14.2'
@@ -79,6 +79,11 @@ class CoreDns implements Process {
   }
 
   start(): void {
+    const extra = extraArguments(this.#context.args)
+    if (extra.length > 0) {
+      this.#fail(`extra command line arguments: [${extra.join(' ')}]`, exitDelay)
+      return
+    }
     this.#print('maxprocs: Leaving GOMAXPROCS=4: CPU quota undefined')
     const gap = flagGap(this.#context.args)
     if (gap) this.#deps.log('WARNING', this.#deps.recordGap(gap))

@@ -79,3 +79,13 @@ export function flagGap(args: readonly string[]): Gap | undefined {
   const given = args.flatMap((arg) => /^--?([a-z][^=]*)/.exec(arg)?.[1] ?? [])
   return ignoredOptions(unsimulatedOptions(given, flagSupport).map((name) => `-${name}`))
 }
+
+/** Returns the arguments after the flags. Go's `flag` stops at the first word that isn't a flag. */
+export function extraArguments(args: readonly string[]): readonly string[] {
+  const takesValue = /^--?(conf|dns\.port|p|pidfile)$/
+  for (let index = 0; index < args.length; index += takesValue.test(args[index]!) ? 2 : 1) {
+    if (args[index] === '--') return args.slice(index + 1)
+    if (!/^-./.test(args[index]!)) return args.slice(index)
+  }
+  return []
+}

@@ -512,12 +512,14 @@ export class Datapath implements Process, MachineHttp {
   }
 
   /**
-   * Masquerades (SNAT): replaces the source with this machine's address, so that replies return
-   * through this machine.
+   * Masquerades (SNAT): replaces the source with the address of the outgoing device, so that replies
+   * return through this machine. For one of its own pods, that device is the bridge.
    */
   #masquerade(packet: Packet): Packet {
     const { source: from, ip, trace } = packet
-    const to = this.#ownAddressFor(ip)
+    const bridgeIps = this.#kernel.pods.has(ip) ? this.#kernel.bridgeIps : undefined
+    const bridgeIp = bridgeIps?.find((one) => one.includes(':') === ip.includes(':'))
+    const to = bridgeIp ?? this.#ownAddressFor(ip)
     if (from !== to) trace?.add({ type: 'source', machine: this.#name, from, to })
     return { ...packet, source: to, masquerade: 'done' }
   }

@@ -21,6 +21,8 @@ export interface KernelNetwork {
   readonly otherFamily: Map<string, string>
   /** The machine's IPv6 address. Undefined if it has none. */
   ip6?: string
+  /** The addresses of the pods' bridge, one per IP family. Undefined until the pod CIDR is known. */
+  bridgeIps?: readonly string[]
   /** The `hostNetwork` pods, by sandbox ID. */
   readonly hostPods: Map<string, PodPort>
   /** The `hostPort` mappings to pod addresses, keyed by `hostPortKey`. */

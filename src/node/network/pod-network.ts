@@ -6,7 +6,8 @@ import type { NetworkPayload } from '../../userland/net/network'
 import type { HttpOutcome, PodPort } from '../../userland/net/pod-port'
 import { type Datapath, datapathServiceName } from './datapath'
 import { type HostPort, hostPortKey, type KernelNetwork, kernelNetwork } from './kernel'
-import type { RequestTrace } from './request-trace'
+import { machineIpOf } from './machine-ipv6'
+import { isLoopbackHost, type RequestTrace } from './request-trace'
 import type { Target } from './target'
 
 /** A pod's addresses: one for each IP family in which the node has a pod CIDR. */
@@ -62,6 +63,8 @@ export class PodNetwork {
     const [storedCidr, next] = this.#env.disk.read(nextAddressFile) ?? []
     this.#podCidr = podCidr
     this.#next = storedCidr === podCidr ? (next as number) : firstUsable
+    const ranges = [this.#range, this.#secondRange]
+    this.#kernel.bridgeIps = ranges.flatMap((range) => (range ? addressAt(range, 1) : []))
     const { machine, ip } = this.#env.self
     this.#kernel.routes.set(machine, ip, podCidr.split(','))
   }
@@ -99,6 +102,14 @@ export class PodNetwork {
 
   otherFamily(ip: string): string | undefined {
     return ip === this.#env.self.ip ? this.#kernel.ip6 : this.#kernel.otherFamily.get(ip)
+  }
+
+  routersBetween(from: string, to: string): number {
+    const { pods, routes } = this.#kernel
+    const own = this.#env.self.ip
+    const podMachine = routes.machineOf(to)
+    if ((podMachine ?? machineIpOf(to)) === own || isLoopbackHost(to)) return 0
+    return Number(pods.has(from)) + Number(podMachine !== undefined)
   }
 
   detach(sandboxId: string): void {

@@ -266,6 +266,8 @@ export interface Network {
     timeout: Micros,
     options?: ResolveOptions,
   ): Future<NetworkResult<readonly string[]>>
+  /** Returns how many nodes forward a packet to an address. Each lowers its TTL by one. */
+  routersTo?(address: string): number
   /** Checks whether a port accepts connections. `host` is a name or an address. */
   connect(
     host: string,

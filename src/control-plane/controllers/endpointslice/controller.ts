@@ -78,16 +78,17 @@ class EndpointSliceController {
     const zonesChanged = () => {
       for (const key of this.#topology.nodesChanged()) this.#queue.add(key)
     }
-    const nodeChanged = ({ metadata }: Node) => {
-      this.#nodeChanged(metadata.name)
-      zonesChanged()
-    }
+    // As upstream, a deleted Node doesn't sync the Services of its pods. They stay endpoints until they
+    // are collected, or until something else changes.
     this.#nodes.addHandler({
-      onAdd: nodeChanged,
+      onAdd: ({ metadata }) => {
+        this.#nodeAdded(metadata.name)
+        zonesChanged()
+      },
       onUpdate: (node, old) => {
         if (this.#topology.isUsed && topologyOf(node) !== topologyOf(old)) zonesChanged()
       },
-      onDelete: nodeChanged,
+      onDelete: zonesChanged,
     })
     this.#pods.addIndex(byNode, nodeIndex)
   }
@@ -107,7 +108,7 @@ class EndpointSliceController {
     if (key && this.#tracker.handleDeletion(key, slice)) this.#queue.add(key)
   }
 
-  #nodeChanged(name: string): void {
+  #nodeAdded(name: string): void {
     for (const pod of this.#pods.byIndex(byNode, name)) {
       for (const service of this.#services.byIndex('namespace', pod.metadata.namespace ?? '')) {
         if (serviceSelects(service, pod.metadata)) this.#queue.add(keyOf(service))

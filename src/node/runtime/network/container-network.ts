@@ -42,7 +42,10 @@ export interface NetworkOwner extends PortOwner {
 }
 
 export interface ContainerNetworkDeps extends StubResolverDeps {
-  readonly plugin: Pick<PodNetworkPlugin, 'request' | 'otherFamily' | 'startTrace'>
+  readonly plugin: Pick<
+    PodNetworkPlugin,
+    'request' | 'otherFamily' | 'routersBetween' | 'startTrace'
+  >
   /** The pod, as `namespace/name`. Absent outside containers. */
   readonly pod?: string
   readonly sandboxId: string
@@ -103,6 +106,10 @@ export class ContainerNetwork implements Network {
 
   get address6(): string | undefined {
     return this.#deps.plugin.otherFamily(this.address)
+  }
+
+  routersTo(address: string): number {
+    return this.#deps.plugin.routersBetween?.(this.address, address) ?? 0
   }
 
   get sockets(): readonly Socket[] {

@@ -30,6 +30,8 @@ export interface PodNetworkPlugin {
    * Returns the address of the same pod or node in the other IP family. Undefined if it has none.
    */
   otherFamily(ip: string): string | undefined
+  /** Returns how many of the cluster's nodes forward a packet from an address on this node. */
+  routersBetween?(from: string, to: string): number
   detach(sandboxId: string): void
   /**
    * Detaches all sandboxes. Called when a new shim starts, because no sandbox outlives its shim.

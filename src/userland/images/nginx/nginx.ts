@@ -1,7 +1,7 @@
 // The `nginx` binary: its command line, its master process and signals, and its access log.
 
 import { ignoredOptions } from '../../../api/machinery/not-simulated'
-import { type Task, wait } from '../../../sim/task'
+import { Future, type Task, wait } from '../../../sim/task'
 import { millis, seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
 import { errorNumber, errorText } from '../../files/errno'
@@ -189,11 +189,37 @@ function* start(
   const isForeground =
     variant.isForeground ||
     site.main.some(({ name, args }) => name === 'daemon' && args[0] === 'off')
-  if (isForeground) return yield* serve(process, site, path, flags.get('g') ?? '', variant)
+  const master: Master = {
+    site,
+    path,
+    globals: flags.get('g') ?? '',
+    variant,
+    *onListening() {
+      for (const text of systemLines(variant.version)) yield* log(process, 'notice', text)
+    },
+  }
+  return yield* isForeground ? serve(process, master) : daemonize(process, master)
+}
+
+interface Master {
+  readonly site: Site
+  /** The path of the configuration file, and the directives of `-g`, for a reload. */
+  readonly path: string
+  readonly globals: string
+  readonly variant: NginxVariant
+  onListening(): Task<void>
+}
+
+/** Starts the master in the background. As nginx forks only once it listens, this waits until then. */
+function* daemonize(process: Process, master: Master): Task<number> {
   const { args, variables, files, input, output, errors } = process
-  const program: Program = (child) => serve(child, site, path, flags.get('g') ?? '', variant)
-  process.computer.processes.start({
-    program,
+  const exitCode = new Future<number>()
+  function* onListening(): Task<void> {
+    yield* master.onListening()
+    exitCode.resolve(0)
+  }
+  const child = process.computer.processes.start({
+    program: (started) => serve(started, { ...master, onListening }),
     args,
     variables,
     files: files.copy(),
@@ -202,8 +228,9 @@ function* start(
     errors,
     parent: 1,
   })
-  yield* wait(process.computer.sleep(millis(20)))
-  return 0
+  if (!child) return 1
+  child.exited.onDone(() => exitCode.resolve(1))
+  return yield* wait(exitCode)
 }
 
 /**
@@ -253,13 +280,8 @@ function certificates({ http, servers }: Site): readonly Directive[] {
   return all.filter(({ name }) => name === 'ssl_certificate')
 }
 
-function* serve(
-  process: Process,
-  initialSite: Site,
-  path: string,
-  globals: string,
-  variant: NginxVariant,
-): Task<number> {
+function* serve(process: Process, master: Master): Task<number> {
+  const { site: initialSite, path, globals, variant } = master
   const { computer, files, pid } = process
   yield* simulateStartup(process, 4, 40)
   const permissionError = checkWriteAccess(process, initialSite, variant)
@@ -313,7 +335,9 @@ function* serve(
     yield* wait(computer.sleep(millis(500)))
   }
   if (pid !== 1) files.write(pidFileOf(site, variant), `${pid}\n`)
-  for (const text of startLines(variant.version, pid)) yield* log(process, 'notice', text)
+  yield* master.onListening()
+  yield* log(process, 'notice', 'start worker processes')
+  yield* log(process, 'notice', `start worker process ${pid + 28}`)
   const logNotice = (text: string) => server.enqueue(() => log(process, 'notice', text))
   server.exitOnSignal(['TERM', 'INT'], 0, 30, () =>
     logNotice('signal 15 (SIGTERM) received, exiting'),
@@ -339,14 +363,12 @@ function* serve(
   return yield* server.run()
 }
 
-function startLines(version: string, pid: number): readonly string[] {
+function systemLines(version: string): readonly string[] {
   return [
     'using the "epoll" event method',
     `nginx/${version}`,
     'OS: Linux 6.12.0',
     'getrlimit(RLIMIT_NOFILE): 1048576:1048576',
-    'start worker processes',
-    `start worker process ${pid + 28}`,
   ]
 }
 

@@ -31,6 +31,7 @@ const operandNames = new Set([
 ])
 /** A larger block is written in parts of this size, so that it is never one string. */
 const writeMax = 2 ** 24
+const pipeBytes = 2 ** 16
 const numericOperands = ['bs', 'ibs', 'obs', 'count', 'skip', 'seek']
 
 export function* dd(process: Process): Task<number> {
@@ -81,6 +82,7 @@ export function* dd(process: Process): Task<number> {
     seekOutput(opened.value, seek, operands.get('conv') ?? '')
     output = fileStream(opened.value, busy)
   }
+  computer.chargeMemory(Math.min(block, readableBytes(input)), process.pid)
   if (isEndless(input) && isNull(output) && !numbers.has('count')) yield* spinForever(process)
   const startTime = computer.now()
   const skip = numbers.get('skip') ?? 0
@@ -98,6 +100,12 @@ export function* dd(process: Process): Task<number> {
   const statistics = status === 'noxfer' ? '' : formatStatistics(bytes, elapsed, isGnu)
   yield* process.errors.write(records + statistics)
   return code
+}
+
+/** The most bytes that one read returns. The pages of the buffer beyond them take no memory. */
+function readableBytes(input: Input): number {
+  if (isEndless(input)) return Number.POSITIVE_INFINITY
+  return input.file?.size ?? pipeBytes
 }
 
 /**

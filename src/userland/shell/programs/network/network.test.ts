@@ -95,6 +95,8 @@ describe('busybox wget', () => {
       1,
     ],
     ['wget -qO- nosuch', '', "wget: bad address 'nosuch'\n", 1],
+    ['wget -qO- nosuch:80/a', '', "wget: bad address 'nosuch:80'\n", 1],
+    ['wget -qO- https://me@nosuch', '', "wget: bad address 'nosuch'\n", 1],
     ['wget -T 2 -qO- gone', '', 'wget: download timed out\n', 1],
     ['wget --spider web', '', 'Connecting to web (10.96.1.2:80)\nremote file exists\n', 0],
     ['wget -q --post-data=a -O- web', 'POST / a\n', '', 0],

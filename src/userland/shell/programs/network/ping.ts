@@ -21,6 +21,7 @@ const rules = {
  * connection.
  */
 const echoPort = 0
+const initialTtl = 64
 
 export function* ping(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
@@ -51,6 +52,7 @@ export function* ping(process: Process): Task<number> {
     ? seconds(Number(options.value('w')))
     : Number.POSITIVE_INFINITY
   const timeout = seconds(Number(options.value('W') ?? 10))
+  const ttl = initialTtl - (computer.network.routersTo?.(address) ?? 0)
   const interrupted = new Future<void>()
   process.handle('INT', () => interrupted.resolve())
   const startTime = computer.now()
@@ -70,7 +72,7 @@ export function* ping(process: Process): Task<number> {
       roundTripTimes.push(roundTripMillis)
       if (!options.has('q'))
         yield* process.print(
-          formatReply(isGnu, { name, address, size, number: sequence, roundTripMillis }),
+          formatReply(isGnu, { name, address, size, ttl, number: sequence, roundTripMillis }),
         )
     }
     if (sent === count && isReachable) break
@@ -90,18 +92,20 @@ interface EchoReply {
   readonly name: string
   readonly address: string
   readonly size: number
+  readonly ttl: number
   readonly number: number
   readonly roundTripMillis: number
 }
 
 function formatReply(
   isGnu: boolean,
-  { name, address, size, number: sequence, roundTripMillis }: EchoReply,
+  { name, address, size, ttl, number: sequence, roundTripMillis }: EchoReply,
 ): string {
   const time = roundTripMillis.toFixed(3)
-  if (!isGnu) return `${size + 8} bytes from ${address}: seq=${sequence} ttl=64 time=${time} ms\n`
+  if (!isGnu)
+    return `${size + 8} bytes from ${address}: seq=${sequence} ttl=${ttl} time=${time} ms\n`
   const from = name === address ? address : `${name} (${address})`
-  return `${size + 8} bytes from ${from}: icmp_seq=${sequence + 1} ttl=64 time=${time} ms\n`
+  return `${size + 8} bytes from ${from}: icmp_seq=${sequence + 1} ttl=${ttl} time=${time} ms\n`
 }
 
 function formatStatistics(

@@ -57,10 +57,10 @@ export function* busyboxWget(process: Process): Task<number> {
       const startTime = process.computer.now()
       const address = yield* resolveAddress(process, to, timeout)
       if (address === undefined) {
-        yield* process.reportError(`bad address '${to.host}${to.port === 80 ? '' : `:${to.port}`}'`)
+        yield* process.reportError(`bad address '${authorityOf(to)}'`)
         return 1
       }
-      yield* log(`Connecting to ${to.host}${portSuffix(to)} (${address}:${to.port})\n`)
+      yield* log(`Connecting to ${authorityOf(to)} (${address}:${to.port})\n`)
       const timeLeft = timeout - (process.computer.now() - startTime)
       const response = yield* sendWgetRequest(process, to, options, {
         agent: 'Wget',
@@ -139,8 +139,9 @@ function inDirectory(directory: string | undefined, name: string): string {
   return directory === undefined ? name : `${directory}/${name}`
 }
 
-function portSuffix({ port }: ParsedUrl): string {
-  return port === 80 ? '' : `:${port}`
+/** Returns the host and the port as the URL has them. busybox neither adds nor drops a default port. */
+function authorityOf({ text }: ParsedUrl): string {
+  return /^(?:[\w+.-]+:\/\/)?(?:[^/@?#]*@)?([^/?#]*)/.exec(text)?.[1] ?? ''
 }
 
 interface SaveOptions {
