@@ -19,10 +19,13 @@ const apiService = 'default/kubernetes'
 const podCacheLifetime: Micros = seconds(2)
 const slowLegTime: Micros = seconds(0.5)
 
-/** Returns a machine's Service rules. Undefined if it is off, or kube-proxy has written none. */
+/**
+ * Returns a machine's Service rules. Undefined if it is off, if kube-proxy has written none, or if
+ * its Node is deleted: a load balancer then drops it, so its stale rules get no requests.
+ */
 export function serviceRulesOf(machine: Machine | undefined): RuleTable | undefined {
-  const rules = machine?.alive ? kernelNetwork(machine.host(machine.bootOwner)).rules : undefined
-  return rules?.isEmpty ? undefined : rules
+  const kernel = machine?.alive ? kernelNetwork(machine.host(machine.bootOwner)) : undefined
+  return kernel?.isNodeDeleted || kernel?.rules.isEmpty ? undefined : kernel?.rules
 }
 
 interface TraceOptions {

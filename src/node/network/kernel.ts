@@ -52,6 +52,8 @@ export interface KernelNetwork {
    * balancers send it no new connections.
    */
   isNodeDeleting?: boolean
+  /** Whether kube-proxy has seen its Node's deletion. Its pod is then collected, and the rules go stale. */
+  isNodeDeleted?: boolean
 }
 
 interface ProxyStats {

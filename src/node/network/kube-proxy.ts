@@ -129,7 +129,10 @@ export class KubeProxy implements Process {
     const onNode = (object: Node) => this.#onNode(object)
     const fieldSelector = `metadata.name=${this.#options.nodeName}`
     const nodes = this.#informers.for<Node>(NODES, { fieldSelector }).store
-    nodes.addHandler({ onAdd: onNode, onUpdate: onNode, onDelete: () => {} })
+    const onDelete = () => {
+      this.#kernel.isNodeDeleted = true
+    }
+    nodes.addHandler({ onAdd: onNode, onUpdate: onNode, onDelete })
     this.#informers.start()
     this.#policies.start()
     this.#env.spawn(this.#firstSync())
@@ -275,6 +278,7 @@ export class KubeProxy implements Process {
   #onNode({ metadata: { name, labels, deletionTimestamp }, spec }: Node): void {
     const isTainted = spec?.taints?.some(({ key }) => key === toBeDeletedTaint) === true
     this.#kernel.isNodeDeleting = isTainted || deletionTimestamp !== undefined
+    this.#kernel.isNodeDeleted = false
     const zone = labels?.[zoneLabel]
     this.#kernel.topology = { node: name, ...(zone ? { zone } : {}) }
   }

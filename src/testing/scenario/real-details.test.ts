@@ -66,4 +66,7 @@ it("keeps a deleted Node's pods in their Service until they are collected", () =
   expect(ready()).toBe('true')
   run('sleep 60')
   expect(ready()).toBe('')
+  run(`kubectl run web --image=nginx --labels=app=web; sleep 15`)
+  const responses = c.responsesByPod('http://any-worker:30080', 4, 'internet')
+  expect([...responses]).toEqual([['default/web', 4]])
 })
