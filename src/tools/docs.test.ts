@@ -11,7 +11,10 @@ const filesIn = (directory: string) =>
     .readdirSync(path.join(root, directory), { recursive: true, encoding: 'utf8' })
     .map((name) => `${directory}/${name.replaceAll('\\', '/')}`)
 
-const files = [...fs.readdirSync(root), ...['.ci', 'docs', 'e2e', 'src'].flatMap(filesIn)]
+/** Any other Markdown file at the top is the user's, such as a teacher's lesson. */
+const topPages = ['CHANGELOG.md', 'CONTRIBUTING.md', 'README.md', 'SECURITY.md']
+const topFiles = fs.readdirSync(root).filter((name) => !name.endsWith('.md'))
+const files = [...topPages, ...topFiles, ...['.ci', 'docs', 'e2e', 'src'].flatMap(filesIn)]
 /** The Markdown pages, except lessons. */
 const pages = files.filter(
   (file) => file.endsWith('.md') && !/\/(courses|released|testdata|lessons\/test)\//.test(file),
