@@ -6,6 +6,7 @@ import { decodeText } from '../../std/decode-text'
 import { isLfsPointer } from '../../std/git-lfs'
 import { joinPath } from '../../std/go-path'
 import { parseJson } from '../../std/json'
+import { explainOddSpaces } from '../../std/odd-spaces'
 import { isPlainObject } from '../../std/plain-object'
 import { parseYaml } from '../../std/yaml-text'
 import { isComposeText } from './compose'
@@ -75,7 +76,9 @@ export function classifyFile(path: string, content: Uint8Array): FileClass {
   if (isComposeText(text)) return { kind: 'compose' }
   const isTool = headers.some(({ apiVersion, kind }) => apiVersion && typeof kind === 'string')
   const reason = isTool ? undefined : documents.map(defectOf).find(Boolean)
-  return reason ? { kind: 'broken', reason } : { kind: 'other' }
+  if (!reason) return { kind: 'other' }
+  const advice = explainOddSpaces(text)?.slice(0, -1)
+  return { kind: 'broken', reason: advice ? `${reason}. ${advice}` : reason }
 }
 
 /** Why a document with a manifest's fields isn't one. Undefined if it doesn't resemble one. */

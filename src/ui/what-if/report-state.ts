@@ -95,7 +95,8 @@ export async function startReport(run: Run): Promise<void> {
     pool.warmUp({ type: 'survey', spec, past: shortcut?.past ?? past, visit })
     const result = await running
     if (!('refusal' in result)) update({ report: result })
-    else update({ refusal: pool.isClosed ? 'The experiments were cancelled.' : result.refusal })
+    else if (pool.isClosed) update({ refusal: 'The experiments were cancelled.' })
+    else update({ refusal: [...dropped, result.refusal].join(' ') })
   } catch (error) {
     update({ refusal: `The experiments stopped: ${error}` })
   } finally {

@@ -4,6 +4,8 @@ import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { resourcePath } from '../../api/object'
 import { PODS } from '../../api/resources'
 import { textOf } from '../../std/bytes'
+import { explainOddSpaces } from '../../std/odd-spaces'
+import { baseName, isYamlOrJson } from '../../transfer/app/paths'
 import { findObstacles } from '../../transfer/remedies/find-obstacles'
 import { FixAll, pollMicros } from '../../transfer/remedies/fix-all'
 import { App, type AppState, hasCrashed, type LastApply } from '../../transfer/remedies/obstacle'
@@ -51,19 +53,30 @@ export async function installApp(
     const advice = /execution error|\.Values|schema\(s\)/.test(errors)
       ? ['Pass the values with --set or --values.']
       : []
-    return {
-      refusal: ["The app can't be applied.", ...notes, ...demands.add(errors), ...advice].join(
-        '\n',
-      ),
-    }
+    const causes = [...demands.add(errors), ...describeOddSpaces(directories, errors)]
+    return { refusal: ["The app can't be applied.", ...notes, ...causes, ...advice].join('\n') }
   }
   const app = new App(await appStateOf(host, lastApply))
   const inactive = [...inactiveObstacles(app), ...emptySubchartObstacles(app)].filter(
     ({ isMinor }) => !isMinor,
   )
   const remaining = findObstacles(app.state).map(({ title }) => title)
-  const refused = describeRefused(errors)
+  const refused = [...describeRefused(errors), ...describeOddSpaces(directories, errors)]
   return { past: await historyOf(host), refused, inactive, notes: [...notes, ...remaining] }
+}
+
+/** A sentence for each file that the errors name, and whose odd spaces they don't explain. */
+function describeOddSpaces(
+  directories: AppFiles['directories'],
+  errors: string,
+): readonly string[] {
+  return directories
+    .flatMap(({ files }) => files)
+    .filter(({ name }) => isYamlOrJson(name) && errors.includes(baseName(name)))
+    .flatMap(({ name, data }) => {
+      const advice = explainOddSpaces(textOf(data))
+      return advice ? `${name}: ${advice}` : []
+    })
 }
 
 async function errorsOf(host: TrialHost, line: string): Promise<string> {

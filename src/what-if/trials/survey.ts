@@ -189,8 +189,10 @@ async function explainFailure(
     const logs = error ? `, and logs "${error.trim()}"` : ''
     pods.push(`${name} isn't ready${logs}. ${diagnosisText(diagnosis, id)}`.trim())
   }
+  const failed = `Simulated visits to ${listNames([url, ...otherUrls])} fail before any fault`
+  if (names.size === 0) return `${failed}. The app has no pods, so nothing was tested.`
   return [
-    `Simulated visits to ${listNames([url, ...otherUrls])} fail before any fault, so none of these was tested: ${formatList([...names])}.`,
+    `${failed}, so none of these was tested: ${formatList([...names])}.`,
     call && `The call from ${splitKey(call.pod).name} to ${call.host} fails.`,
     machinesOffText(cluster),
     hop ? hopText(hop) : error,

@@ -77,6 +77,17 @@ it.each([
   ['text without a manifest', 'hello', 'It has no manifest'],
   ['a Compose file', 'services:\n  web:\n    image: nginx\n', 'Docker Compose'],
   ['a syntax error', `${web}---\napiVersion: v1\nkind: Pod\nmetadata: [\n`, 'error parsing'],
+  [
+    'a refused workload',
+    web.replace(/replicas: (\d+)/, 'replicas: "$1"'),
+    /^Deployment .* was refused.*\nSimulated visits .* The app has no pods, so nothing was tested\.$/,
+  ],
+  [
+    'a no-break space',
+    `apiVersion:\u00a0v1\nkind: ConfigMap\nmetadata: {name: a}\n---\n${web}`,
+    /mapping values are not allowed.*\napp.yaml: Replace the no-break space \(U\+00A0\) on line 1 /,
+  ],
+  ['only no-break spaces', 'apiVersion:\u00a0v1\nkind:\u00a0Pod\n', /U\+00A0\) on line 1 /],
   ['an app without a Service', web.split('---')[1], 'The app has no Service'],
   [
     'an app that fails already',

@@ -46,7 +46,7 @@ export async function whatIfCommand(
     dropped.push(...sentences)
     if (outageMax !== undefined && dropped.length > 0)
       throw new OpenError(
-        'With --max-outage, the whole app must be applied. Correct or remove these:',
+        'With --max-outage, the whole app must be applied. Correct or remove the above.',
       )
   }
   let pool: Pool | undefined
@@ -81,7 +81,7 @@ export async function whatIfCommand(
     showProgress('')
   }
   if ('refusal' in result) {
-    console.error(printableLines([result.refusal, ...dropped, ...notes].join('\n')))
+    console.error(printableLines([...dropped, result.refusal, ...notes].join('\n')))
     return 2
   }
   const report = { ...result, notes: [...result.notes, ...notes] }

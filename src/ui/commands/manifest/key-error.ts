@@ -1,5 +1,6 @@
 import { isCollection, isPair, isScalar, type Node, type Scalar } from 'yaml'
-import { HELM_TEMPLATE, ODD_SPACE, ODD_SPACE_MESSAGE } from './syntax-error'
+import { ODD_SPACE, oddSpaceAdvice } from '../../../std/odd-spaces'
+import { HELM_TEMPLATE } from './syntax-error'
 
 export interface KeyError {
   readonly message: string
@@ -11,8 +12,9 @@ export function findKeyError(items: readonly unknown[]): KeyError | undefined {
   for (const { key } of items.filter(isPair)) {
     // YAML parses `{{ .Values.name }}` as a map whose key is a map.
     if (isCollection(key)) return { message: HELM_TEMPLATE, key }
-    if (isScalar(key) && ODD_SPACE.test(String(key.value)))
-      return { message: ODD_SPACE_MESSAGE, key }
+    if (!isScalar(key)) continue
+    const [odd] = ODD_SPACE.exec(String(key.value)) ?? []
+    if (odd) return { message: oddSpaceAdvice(odd, 'here'), key }
   }
   return undefined
 }

@@ -99,8 +99,14 @@ describe('parseManifest', () => {
     ],
     [
       'kind: Pod\nspec:\n\u00a0\u00a0nodeName: a\n',
-      'Replace the non-breaking or invisible space here with a normal one.',
+      'Replace the no-break space (U+00A0) here with a normal space.',
     ],
+    ...[
+      'kind: Pod\napiVersion:\u00a0v1\nmetadata: {}\n',
+      'kind: Pod\n \u00a0apiVersion: v1\n',
+      'kind: Pod\nmetadata:\u00a0\n  name: a\n',
+      '# web\napiVersion:\u00a0v1\nkind:\u00a0Pod\n',
+    ].map((text) => [text, 'Replace the no-break space (U+00A0) on line 2 with a normal space.']),
   ])('reports exactly one error for %j', (text, message) => {
     const { errors } = parseManifest(text)
     expect(errors.map((error) => error.message)).toEqual([message])

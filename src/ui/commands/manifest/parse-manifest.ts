@@ -15,7 +15,7 @@ import { resolveApostrophes } from '../../../std/yaml-escapes'
 import { kubernetesScalars } from '../../../std/yaml-scalars'
 import { looksTooDeep } from './depth'
 import { findKeyError, findRepeatedKeys } from './key-error'
-import { explainSyntaxError, NOT_AN_OBJECT } from './syntax-error'
+import { explainSyntaxError, NOT_AN_OBJECT, oddSpaceError } from './syntax-error'
 
 /** The size limits for a manifest. Input that exceeds one is rejected with an error message. */
 export interface ManifestLimits {
@@ -148,11 +148,11 @@ function parseDocuments(text: string, limits: ManifestLimits): Manifest {
     valueBudget -= size
     const value: unknown = doc.toJS({ maxAliasCount: -1 })
     if (value === null) return
+    const [start = 0, end = 0] = doc.contents.range ?? []
     if (typeof value !== 'object' || Array.isArray(value)) {
-      errors.push({ message: NOT_AN_OBJECT, range })
+      errors.push({ message: oddSpaceError(text, start, end - 1)?.message ?? NOT_AN_OBJECT, range })
       return
     }
-    const [start = 0, end = 0] = doc.contents.range ?? []
     const span = {
       first: lines.linePos(start).line,
       last: lines.linePos(Math.max(start, end - 1)).line,

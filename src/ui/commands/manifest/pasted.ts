@@ -1,3 +1,4 @@
+import { INVISIBLE, WIDE_SPACE } from '../../../std/odd-spaces'
 import {
   extractFencedBlocks,
   extractHeredocs,
@@ -20,19 +21,12 @@ export interface RepairedPaste {
 type Repair = readonly [description: string, change: (text: string) => string]
 
 /**
- * Space characters that YAML doesn't treat as whitespace: non-breaking, thin, ideographic and
- * others.
- */
-const ODD_SPACES = /[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g
-const INVISIBLE = /[\u200b-\u200d\u2060\ufeff]/g
-
-/**
  * The repairs that apply to any pasted text. They fix characters that are never intended in a
  * manifest, such as non-breaking spaces.
  */
 const CHARACTER_REPAIRS: readonly Repair[] = [
-  ['replaced non-breaking spaces', (text) => text.replace(ODD_SPACES, ' ')],
-  ['removed invisible characters', (text) => text.replace(INVISIBLE, '')],
+  ['replaced non-breaking spaces', (text) => text.split(WIDE_SPACE).join(' ')],
+  ['removed invisible characters', (text) => text.split(INVISIBLE).join('')],
   ['straightened curly quotes', straightenQuotes],
 ]
 

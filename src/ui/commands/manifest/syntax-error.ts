@@ -1,4 +1,5 @@
 import type { YAMLParseError } from 'yaml'
+import { findOddSpaces, oddSpaceAdvice } from '../../../std/odd-spaces'
 import { misalignedLine } from './misaligned'
 
 /** A YAML syntax error, with a message for the user and its offsets in the text. */
@@ -18,9 +19,6 @@ const MESSAGE_BY_CODE: { readonly [code in YAMLParseError['code']]?: string } = 
 export const NOT_AN_OBJECT = 'A document must be an object with apiVersion and kind.'
 
 export const HELM_TEMPLATE = 'This is a Helm template. Run “helm template” and use its output.'
-export const ODD_SPACE = /[\u00a0\u2000-\u200d\u202f\u3000\ufeff]/
-export const ODD_SPACE_MESSAGE =
-  'Replace the non-breaking or invisible space here with a normal one.'
 
 /** Patterns in the failing line that reveal the mistake, whichever error the parser reports. */
 const LINE_PATTERNS: readonly (readonly [pattern: RegExp, message: string])[] = [
@@ -30,7 +28,6 @@ const LINE_PATTERNS: readonly (readonly [pattern: RegExp, message: string])[] = 
     /<<-?\s*['"]?\w+|^\s*[$%]\s+\w|^\s*(kubectl|cat|helm|sudo)\s/,
     'This is a shell command, not YAML. Keep the manifest only.',
   ],
-  [ODD_SPACE, ODD_SPACE_MESSAGE],
   [/^\s*-[A-Za-z]\w*:(\s|$)/, 'Add a space after the dash.'],
   [/^\s*(- )?[A-Za-z]\w*:[^\s:/]+$/, 'Add a space after the colon.'],
 ]
@@ -45,12 +42,26 @@ export function explainSyntaxError(
   const line = text.slice(lineStart, lineEnd < 0 ? text.length : lineEnd)
   const match = LINE_PATTERNS.find(([pattern]) => pattern.test(line))
   if (match) return { message: match[1], start: lineStart, end: lineStart + line.length }
+  // An odd space joins its line to a neighbor, where the parser may report the error.
+  const previousStart = text.lastIndexOf('\n', lineStart - 2) + 1
+  const odd = oddSpaceError(text, previousStart, text.indexOf('\n', end) + 1 || text.length)
+  if (odd) return odd
   const quote = /^Missing closing (.)quote/.exec(message)?.[1]
   if (quote) return unclosedQuote(text, quote, start)
   const mayBeMisaligned = code !== 'TAB_AS_INDENT' && code !== 'BAD_SCALAR_START'
   const misaligned = mayBeMisaligned && misalignedLine(text, lineStart)
   if (misaligned) return misaligned
   return { message: messageFor(code, message, line), start, end }
+}
+
+/** The first misplaced odd space in the lines from the offset `from` to the line at `to`. */
+export function oddSpaceError(text: string, from: number, to: number): YamlSyntaxError | undefined {
+  const lineAt = (offset: number) => text.slice(0, offset).split('\n').length
+  const [first, last] = [lineAt(from), lineAt(to)]
+  const found = findOddSpaces(text).find(({ line }) => line >= first && line <= last)
+  if (!found) return undefined
+  const { character, line, offset } = found
+  return { message: oddSpaceAdvice(character, `on line ${line}`), start: offset, end: offset + 1 }
 }
 
 function messageFor(code: YAMLParseError['code'], message: string, line: string): string {
