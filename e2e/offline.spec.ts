@@ -5,7 +5,7 @@ import path from 'node:path'
 import { test as base, expect, type Page } from '@playwright/test'
 import { pageFiles } from '../src/hosts/server/page-files'
 import { runDiceController } from './dice'
-import { minimal, type OpenOptions, Playground, small, waitForSave, web } from './page'
+import { choose, minimal, type OpenOptions, Playground, small, waitForSave, web } from './page'
 
 /**
  * A web server whose handler can be replaced, to serve successive versions of the page at one URL.
@@ -70,29 +70,22 @@ async function makeNextVersion(directory: string): Promise<void> {
 
 test('after the first visit the page works offline', async ({ page, context, site }) => {
   const playground = new Playground(page)
-  await test.step('a reload continues an interrupted download, and the page says when it is done', async () => {
+  await test.step('the page continues a failed download, and only Settings says when it is done', async () => {
     const files = pageFiles(dist)
     const requested: string[] = []
+    const countOf = (url: string) => requested.filter((other) => other === url).length
     // The manual comes after the page's own files, and its search data last.
-    site.setHandler((request, response) =>
-      request.url === '/docs/search.json'
-        ? void response.writeHead(503).end(() => requested.push(''))
-        : files(request, response),
-    )
-    await playground.open('/', small)
-    await expect.poll(() => requested.length).toBe(1)
-    const isInstalling = async () =>
-      Boolean((await navigator.serviceWorker.getRegistration())?.installing)
-    await expect.poll(() => page.evaluate(isInstalling)).toBe(false)
     site.setHandler((request, response) => {
       requested.push(request.url ?? '')
-      files(request, response)
+      const fails = request.url === '/docs/search.json' && countOf(request.url) === 1
+      return fails ? void response.writeHead(503).end() : files(request, response)
     })
-    await page.reload()
-    await expect(page.getByText('Kubarium is ready for offline use.')).toBeVisible()
+    await playground.open('/', small)
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null)
-    expect(requested).toContain('/docs/search.json')
-    expect(requested).not.toContain('/docs/use/playground.html')
+    expect(['/docs/search.json', '/docs/use/playground.html'].map(countOf)).toEqual([2, 1])
+    expect(await page.getByTestId('narrator').textContent()).not.toContain('offline')
+    await choose(page, 'page-menu-toggle', 'settings')
+    await expect(page.getByRole('dialog')).toContainText('Ready for offline use.')
   })
   await context.setOffline(true)
   await page.reload()

@@ -4,10 +4,9 @@ import { packagedLesson } from '../../base/modes/scorm-mode'
 import { loadScheduleOf } from '../../session/engine/load-schedule'
 import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'
-import { presenterStore } from '../../session/view/presenter-mode'
-import { noticeStore, notify } from '../../session/view/ui-state'
 
 const HOUR_MS = 3_600_000
+const FIRST_RETRY_MS = 2000
 
 /** Whether the browser has cached a complete version other than the running one. */
 export const newVersionStore = pageStore<{ readonly isReady: boolean }>(() => ({ isReady: false }))
@@ -30,31 +29,33 @@ export function registerServiceWorker(page: Page): void {
   // A learning platform controls who may load a package's files.
   if (packagedLesson()) return
   isRegistered = true
-  const register = () => navigator.serviceWorker.register('./offline.js')
-  loadScheduleOf(page)
-    .add('offline', register)
-    .then((registration) =>
-      Promise.all([followInstallation(page, registration), watchForUpdates(page, registration)]),
-    )
+  install(page)
+    .then((registration) => watchForUpdates(page, registration))
     // If registration fails, the page only loses offline support.
     .catch(() => {})
 }
 
-/** Reports when the first version is stored. If that fails, the next visit continues it. */
-async function followInstallation(
-  page: Page,
-  registration: ServiceWorkerRegistration,
-): Promise<void> {
-  const isFirst = !registration.active
+const register = (page: Page): Promise<ServiceWorkerRegistration> =>
+  loadScheduleOf(page).add('offline', () => navigator.serviceWorker.register('./offline.js'))
+
+/**
+ * Resolves once a version is stored. An installation fails if a download does, or if the user's pauses
+ * are so rare that the browser ends the `install` event. The next attempt keeps the stored files.
+ */
+async function install(page: Page): Promise<ServiceWorkerRegistration> {
   const publish = (state: 'absent' | 'storing' | 'ready') => offlineStore(page).setState({ state })
-  publish(isFirst ? 'storing' : 'ready')
-  await paceInstallation(page, registration)
-  registration.addEventListener('updatefound', () => void paceInstallation(page, registration))
-  if (!isFirst) return
-  if (!registration.active && !registration.waiting) return publish('absent')
+  let registration = await register(page)
+  const isStored = () => Boolean(registration.active ?? registration.waiting)
+  for (let delayMs = FIRST_RETRY_MS; !isStored(); delayMs = Math.min(delayMs * 2, HOUR_MS)) {
+    publish('storing')
+    await paceInstallation(page, registration)
+    if (isStored()) break
+    publish('absent')
+    await new Promise((resolve) => setTimeout(resolve, delayMs))
+    registration = await register(page).catch(() => registration)
+  }
   publish('ready')
-  if (!presenterStore(page).getState().on && !noticeStore(page).getState().notice)
-    notify(page, 'Kubarium is ready for offline use.')
+  return registration
 }
 
 /** Lets the installing worker store a few files at each of its turns in the page's schedule. */
@@ -89,8 +90,10 @@ async function watchForUpdates(page: Page, registration: ServiceWorkerRegistrati
   const publishIfWaiting = async () =>
     registration.waiting &&
     newVersionStore(page).setState({ isReady: await isCachedVersionDifferent(registration.scope) })
-  const watchInstalling = () =>
+  const watchInstalling = () => {
     registration.installing?.addEventListener('statechange', publishIfWaiting)
+    void paceInstallation(page, registration)
+  }
   registration.addEventListener('updatefound', watchInstalling)
   watchInstalling()
   publishIfWaiting()
