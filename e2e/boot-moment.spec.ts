@@ -123,6 +123,8 @@ test('a new cluster is drawn before its engine has loaded, and early clicks take
       await expect(page.getByTestId('progress')).toContainText('Waiting')
       await expect(playground.machine('worker-3')).toHaveAttribute('data-power', 'on')
       expect(await playground.time()).toBe(time)
+      await page.getByRole('button', { name: /^Present/ }).click()
+      await expect(page.getByTestId('manifest')).toBeHidden()
     })
 
     await test.step('the engine reaches the drawn cluster, and runs the clicks', async () => {
@@ -131,7 +133,11 @@ test('a new cluster is drawn before its engine has loaded, and early clicks take
       expect(reached).toEqual(embedded)
       await expect(playground.machine('worker-3')).toHaveAttribute('data-power', 'off')
       await expect(page.locator('button[aria-busy="true"]')).toHaveCount(0)
-      await expect(page.getByTestId('messages')).toContainText('service/web created')
+      const names = async () =>
+        (await window.callLab('moment'))!.objects.map(
+          ({ kind, metadata }) => `${kind} ${metadata.name}`,
+        )
+      await expect.poll(() => page.evaluate(names)).toContain('Service web')
       await expect(page.locator('body')).not.toHaveAttribute('data-has-gone-back')
     })
 

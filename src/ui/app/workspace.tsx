@@ -7,6 +7,7 @@ import { lazyComponent } from '../base/loading/lazy-component'
 import { readSetting } from '../base/saved-data'
 import { small } from '../base/window-width'
 import { shellStore } from '../commands/shell/shell-state'
+import { editorRequestsStore, isApplyingStore } from '../editor/requests'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { useScheduled } from '../session/engine/load-schedule'
 import { usePage, useSession } from '../session/owners/contexts'
@@ -143,7 +144,10 @@ function Tabs({ desk: { places, textWidth } }: { readonly desk: Desk }) {
   const open = useOpenPanels()
   const hasLesson = lessonTabStore.use((state) => state.isOpen)
   const isWorkshop = useHasWorkshop() && !hasLesson
-  const front = frontTab(session.page, open)
+  // The editor carries out an Apply, so it stays mounted until then, even if it is closed.
+  const isQueued = editorRequestsStore.use(({ request }) => request?.startsWith('apply') === true)
+  const isApplying = isApplyingStore.use((state) => state.isApplying) || isQueued
+  const front = frontTab(session.page, open) ?? (isApplying ? 'manifest' : undefined)
   if (!front) return null
   const isBehind = front !== 'lesson' && textWidth === undefined
   const lesson = open.includes('lesson') && (
@@ -166,7 +170,7 @@ function Tabs({ desk: { places, textWidth } }: { readonly desk: Desk }) {
   return (
     <Lazy what="The editor" fallback={<EditorSkeleton />}>
       <EditorTabs
-        hasEditor={open.includes('manifest')}
+        hasEditor={open.includes('manifest') || isApplying}
         isCovered={!places.tabs}
         lesson={lesson}
         lessonWidth={textWidth}

@@ -5,6 +5,7 @@ import { pageStore, perPage } from '../session/owners/stores'
 import { waitFor } from '../session/sources/wait-for'
 import type { Theme } from '../session/view/theme'
 import { viewStore } from '../session/view/view-settings'
+import { isApplyingStore } from './requests'
 import { shownEditorStore } from './shown-editor'
 import type { TextEditor, TextEditorOptions } from './text/text-editor'
 
@@ -19,9 +20,6 @@ export const fullEditorStore = pageStore<{
   readonly full?: FullEditor
   readonly failure?: string
 }>(() => ({}))
-
-/** Whether an Apply is queued or in progress. */
-export const isApplyingStore = pageStore(() => ({ isApplying: false }))
 
 /** Auto or Explain can hold an Apply for any time. */
 const APPLY_WAIT_MS_MAX = 15_000

@@ -24,3 +24,6 @@ export const editorRequestsStore = pageStore<EditorRequests>((set, get) => ({
   },
   setGallery: (galleryOpen) => set({ galleryOpen }),
 }))
+
+/** Whether an Apply is queued or in progress. */
+export const isApplyingStore = pageStore(() => ({ isApplying: false }))
