@@ -21,7 +21,13 @@ function writeCourse(edition: number): string {
     `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\ndata: {a: edition${edition}}\n`
   const files = {
     '1.md': '# Welcome',
-    '2.md': ['# Practice', `Edition ${edition}`, '```sh', ...commands, '```'].join('\n'),
+    '2.md': [
+      '# Practice',
+      `Edition ${edition}, and [the other file](untouched.yaml)`,
+      '```sh',
+      ...commands,
+      '```',
+    ].join('\n'),
     'edited.yaml': manifest('edited'),
     'untouched.yaml': manifest('untouched'),
   }
@@ -51,18 +57,31 @@ async function dropFolder(page: Page, folder: string): Promise<void> {
     await devTools.send('Input.dispatchDragEvent', { type, x: 640, y: 300, data })
 }
 
-test('a changed folder continues its workshop', async ({ page }) => {
+test('a changed folder continues its workshop, also in a new tab', async ({ page, context }) => {
   await new Playground(page).open('/', minimal)
   await dropFolder(page, writeCourse(1))
   await press(page, 'Open instructions')
   await work(page)
 
   await dropFolder(page, writeCourse(2))
-  await page.getByTestId('opening').getByRole('button', { name: 'Open instructions' }).click()
   await press(page, /^Continue$/)
   await expect(page.getByTestId('workshop')).toContainText('Edition 2')
   await press(page, 'Keep mine')
   await run(page, /^Run: echo/, 'configmap/work mine edition2')
+  await waitForSave(page)
+  await page.getByTestId('workshop').getByText('the other file').click()
+  await expect(page.getByTestId('tab').filter({ hasText: 'untouched.yaml' })).toBeVisible()
+  await new Playground(page).write('# mine')
+  await page.close({ runBeforeUnload: true })
+
+  const nextDay = await context.newPage()
+  await nextDay.goto('/')
+  await expect(nextDay.getByTestId('narrator')).toContainText('The cluster is ready')
+  await dropFolder(nextDay, writeCourse(3))
+  await press(nextDay, /^Continue$/)
+  await press(nextDay, 'Keep mine: ~/course/untouched.yaml')
+  await run(nextDay, /^Run: echo/, 'configmap/work mine mine')
+  await expect(nextDay.getByTestId('tab').filter({ hasText: /my-|edited/ })).toHaveCount(0)
 })
 
 test.describe('with the offline cache', () => {

@@ -44,7 +44,7 @@ it.each(seeds)("SW1–SW4 hold for a teacher's record with seed %i", (seed) =>
   play(runRecordSwarm, seed),
 )
 
-it.each(seeds)("SW1–SW4 SW6 hold for a student's work with seed %i", (seed) =>
+it.each(seeds)("SW1–SW4 SW6 SW8 hold for a student's work with seed %i", (seed) =>
   play(runStudentSwarm, seed),
 )
 

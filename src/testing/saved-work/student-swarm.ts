@@ -16,6 +16,8 @@ class StudentSwarm {
   readonly #saved = new Set<string>()
   /** The tabs whose stored run the browser has erased, and which haven't reported that yet. */
   readonly #erased = new Set<StudentTab>()
+  /** The workshop in whose file each edit was made, by mark. */
+  readonly #edits = new Map<string, string | undefined>()
   #markCount = 0
 
   constructor(seed: number) {
@@ -51,6 +53,10 @@ class StudentSwarm {
       writeFile: () => tab.writeFile(this.#markCount++),
       sendInput: () => tab.sendInput(this.#markCount++),
       earnStep: () => tab.earnStep(this.#markCount++),
+      editWorkshopFile: () => {
+        this.#edits.set(`edit#${this.#markCount}`, tab.workshop)
+        return tab.editWorkshopFile(this.#markCount++)
+      },
     }
     return {
       ...work,
@@ -59,6 +65,8 @@ class StudentSwarm {
       startWorkshop: async () => {
         if (await this.#save(tab)) await tab.startWorkshop(this.#markCount++, random.chance(500))
       },
+      runCommand: () => tab.printWorkshopFile(),
+      closeAndContinue: () => this.#closeAndContinue(tab),
       addRuns: () => browser.writesLeft > 0 && tab.addRuns(),
       fillOrFree: () => {
         browser.writesLeft = random.chance(400) ? 0 : Number.POSITIVE_INFINITY
@@ -74,6 +82,21 @@ class StudentSwarm {
         await tab.load()
       },
     }
+  }
+
+  /** The student continues in a new browser tab, or in the one that has been open all along. */
+  async #closeAndContinue(closed: StudentTab): Promise<void> {
+    const { workshop } = closed
+    if (!workshop || !(await this.#save(closed))) return
+    await closed.reopen()
+    const tab = pick(this.#random, this.#tabs)
+    if (!(await this.#save(tab)) || !(await tab.continueWorkshop(workshop))) return
+    const printed = await tab.printWorkshopFile()
+    const edits = [...this.#saved].filter((mark) => this.#edits.get(mark) === workshop)
+    expect(
+      edits.filter((mark) => !printed.includes(mark)),
+      "SW8 an edit has left the workshop's file",
+    ).toEqual([])
   }
 
   async #erase(): Promise<void> {

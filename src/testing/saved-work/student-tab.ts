@@ -1,11 +1,13 @@
 // One browser tab with the page's real storage code, around a cluster that only records its inputs.
 import { values } from 'idb-keyval'
 import { vi } from 'vitest'
+import type { LabCommand } from '../../lab/commands/commands'
 import type { Input } from '../../lab/runs/run'
 import type { RunFile } from '../../lab/runs/run-file'
 import type { LabState } from '../../lab/state'
 import type { Page } from '../../ui/session/owners/page'
 import { Run } from '../../ui/session/owners/run'
+import type { Session } from '../../ui/session/owners/session'
 import { pageFixture, sessionFixture } from '../../ui/session/owners/session-fixture'
 import type { RunStart } from '../../ui/session/runs/run-start'
 
@@ -16,12 +18,17 @@ const ADDED_RUN_COUNT = 13
 async function loadCode() {
   vi.resetModules()
   return {
+    ...(await import('../../ui/commands/shell/tab-files')),
+    ...(await import('../../ui/editor/editor-feature')),
     ...(await import('../../ui/editor/tabs/tab-storage')),
     ...(await import('../../ui/editor/tabs/tabs')),
     ...(await import('../../ui/lessons/progress')),
+    ...(await import('../../ui/lessons/workshop/files')),
+    ...(await import('../../ui/lessons/workshop/start')),
     ...(await import('../../ui/lessons/workshop/stored-files')),
     ...(await import('../../ui/session/runs/open-work')),
     ...(await import('../../ui/session/runs/persist-run')),
+    ...(await import('../../ui/session/runs/postponed-run')),
     ...(await import('../../ui/session/runs/proofs')),
     ...(await import('../../ui/session/runs/storage')),
     ...(await import('../../ui/session/runs/tab-run')),
@@ -29,6 +36,9 @@ async function loadCode() {
 }
 
 const marksIn = (value: unknown): string[] => JSON.stringify(value).match(/[a-z]+#\d+/g) ?? []
+
+/** Each workshop has one file, in a directory of its own. */
+const fileOf = (title: string): string => `${title.replace('#', '-')}/web.yaml`
 
 export class StudentTab {
   readonly #sessionItems = new Map<string, string>()
@@ -42,6 +52,11 @@ export class StudentTab {
   get marks(): string[] {
     const progress = this.#code.progressStore(this.#page).getState()
     return [...this.#pageMarks, ...marksIn([progress, this.#inputs, this.#page.run.start.workshop])]
+  }
+
+  /** The title of the open workshop. Undefined in the playground. */
+  get workshop(): string | undefined {
+    return this.#page.run.start.workshop?.title
   }
 
   get hasWarning(): boolean {
@@ -71,12 +86,20 @@ export class StudentTab {
     this.#code?.releaseOtherRuns('')
   }
 
+  /** Closes the browser tab, and opens the page in a new one. */
+  async reopen(): Promise<void> {
+    this.#sessionItems.clear()
+    await this.load()
+  }
+
   /** Loads the page. An earlier one ends without a chance to save. */
   async load(): Promise<void> {
     this.close()
     this.focus()
     this.#code = await loadCode()
-    this.#page = pageFixture()
+    this.#page = pageFixture({
+      createFeatures: (page) => ({ editor: this.#code.createEditor(page) }),
+    })
     this.#pageMarks = []
     const start = await this.#code.resolveRunStart()
     // The workshop's panel reports files that a crash has kept from being stored.
@@ -109,6 +132,36 @@ export class StudentTab {
     this.#pageMarks.push(`file#${mark}`)
   }
 
+  /** Opens the workshop's file from its page, and types. */
+  async editWorkshopFile(mark: number): Promise<void> {
+    if (!this.workshop) return
+    await this.#code.openFile(this.#page.run.present, fileOf(this.workshop))
+    const { id, text } = this.#code.activeTab(this.#editor)
+    this.#editor.edit(id, { text: `${text} edit#${mark}` })
+    this.#editor.persist(id)
+    this.#pageMarks.push(`edit#${mark}`)
+  }
+
+  /** The marks that `cat` prints for the workshop's file. The tabs are saved before each command. */
+  async printWorkshopFile(): Promise<string[]> {
+    if (!this.workshop) return []
+    await this.#code.saveTabs(this.#page.run.present)
+    return marksIn(this.#readFile(fileOf(this.workshop)))
+  }
+
+  /** Continues from "Open workshop…". False if the run is gone, or open in another tab. */
+  async continueWorkshop(title: string): Promise<boolean> {
+    const [code, page, left] = [this.#code, this.#page, this.#page.run]
+    if (!(await this.#keepRun())) return false
+    code.postponedRunStore(page).setState({ openFirstRun: (start) => this.#openSession(start) })
+    await code.continueWorkshop(page, (progress) => progress.title === title)
+    if (page.run === left) return false
+    code.persistRun(page.run)
+    await code.loadFiles(page, page.run.start.workshop!.id)
+    await page.editor.freeTabNames()
+    return true
+  }
+
   sendInput(mark: number): void {
     this.#inputs.push({ at: mark, request: { method: 'POST', path: `input#${mark}` } })
   }
@@ -122,14 +175,7 @@ export class StudentTab {
 
   async startWorkshop(mark: number, isScenario: boolean): Promise<void> {
     const [code, { start, present }] = [this.#code, this.#page.run]
-    // A playground's run may be pruned unless it has a name.
-    const isKept =
-      start.workshop ||
-      (await code.setRunName(start.id!, 'Mine').then(
-        () => true,
-        () => false,
-      ))
-    if (!isKept) return
+    if (!(await this.#keepRun())) return
     const title = `workshop#${mark}`
     const id = code.storeFiles(this.#page, {
       name: title,
@@ -137,7 +183,16 @@ export class StudentTab {
       warnings: [],
     })
     const scenario = isScenario ? 'first' : undefined
-    const workshop = { id, title, scenario, earlierTabs: [], page: 0, preparedAt: {} }
+    const earlierTabs = this.#page.editor.tabVersions()
+    const workshop = {
+      id,
+      title,
+      scenario,
+      startId: `${mark}`,
+      earlierTabs,
+      page: 0,
+      preparedAt: {},
+    }
     present.close()
     this.#show({ spec: start.spec, id: await code.claimNewRunId(), workshop })
   }
@@ -166,13 +221,45 @@ export class StudentTab {
     return new Set(marksIn(found))
   }
 
+  /** A playground's run may be pruned unless it has a name. False if storage fails. */
+  async #keepRun(): Promise<boolean> {
+    const { id, workshop } = this.#page.run.start
+    if (workshop) return true
+    return this.#code.setRunName(id!, 'Mine').then(
+      () => true,
+      () => false,
+    )
+  }
+
+  /** Undefined if the run has no such file. */
+  #readFile(path: string): string | undefined {
+    const commands = this.#inputs.flatMap((input) => ('command' in input ? input.command : []))
+    const written = commands.filter((command) => command.type === 'writeFile')
+    const original = this.workshop && path === fileOf(this.workshop) ? 'original' : undefined
+    return written.findLast((command) => command.path === path)?.text ?? original
+  }
+
   #show(start: RunStart): void {
+    this.#page.run = new Run(start, this.#openSession(start))
+    this.#code.persistRun(this.#page.run)
+  }
+
+  #openSession(start: RunStart): Session {
     const inputs = [...(start.past?.inputs ?? [])]
     const run = async (from: number) => ({ inputs: inputs.slice(from), time: inputs.length })
     const state = { activity: 'playing', machines: [] } as Partial<LabState> as LabState
-    const engine = { lab: { run }, close() {} }
+    const command = async (commands: readonly LabCommand[]) =>
+      inputs.push(...commands.map((command) => ({ at: inputs.length, command })))
+    const inspect = async ({ path }: { readonly path: string }) => {
+      const text = this.#readFile(path)
+      return text === undefined ? undefined : { kind: 'fileText', text }
+    }
+    const engine = { lab: { run, command, inspect }, close() {} }
     this.#inputs = inputs
-    this.#page.run = new Run(start, sessionFixture(state, { page: this.#page, engine }).session)
-    this.#code.persistRun(this.#page.run)
+    // The fixture shows its session in a run of its own.
+    const shown = this.#page.run
+    const { session } = sessionFixture(state, { page: this.#page, engine })
+    this.#page.run = shown
+    return session
   }
 }

@@ -16,6 +16,8 @@ import { applySharedPage } from './apply-shared-page'
 import { commonFeatures } from './common-features'
 import { whenUp } from './when-up'
 
+const loadWorkshops = () => import('./share/open-workshop')
+
 /** Returns the simulator's page. Give it its first run with `showRun`. */
 export function createPage(options: Pick<PageOptions, 'startEngine' | 'keyScope'>): Page {
   const page = new Page({
@@ -23,8 +25,9 @@ export function createPage(options: Pick<PageOptions, 'startEngine' | 'keyScope'
     createFeatures: (page) => ({
       ...commonFeatures(page),
       openRunFile: (name, text) => openRunFile(page, name, text),
-      openWorkshop: async (source) =>
-        (await import('./share/open-workshop')).openWorkshop(page, source),
+      openWorkshop: async (source, options) =>
+        (await loadWorkshops()).openWorkshop(page, source, options),
+      isBegunWorkshop: async (folder) => (await loadWorkshops()).isBegunWorkshop(page, folder),
     }),
   })
   const startEffects = () => {

@@ -3,7 +3,7 @@ import type { Page } from '../session/owners/page'
 import { fileTabs, showAwaited, userFileTabs, writeFileTab } from './awaited/awaited'
 import { chartsStore, saveChartTabs } from './chart/charts'
 import { openInEditor, requestEditorAction } from './editor-commands'
-import { freeTabNames, tabVersion } from './tabs/earlier-tabs'
+import { freeTabNames, refreshWorkshopTabs } from './tabs/earlier-tabs'
 import {
   closeStarter,
   provideFile,
@@ -13,6 +13,7 @@ import {
   withdrawFile,
 } from './tabs/lesson-files'
 import { tabsStore } from './tabs/tabs'
+import { tabVersion } from './tabs/workshop-tabs'
 
 const loadAnnotationEditor = () => import('./edits/annotation-editor')
 
@@ -24,6 +25,7 @@ export function createEditor(page: Page): Editor {
     files: () => fileTabs(page),
     userFiles: () => userFileTabs(page),
     tabVersions: () => tabsStore(page).getState().tabs.map(tabVersion),
+    refreshWorkshopTabs: () => refreshWorkshopTabs(page),
     freeTabNames: () => freeTabNames(page),
     leftOutFiles: () => chartsStore(page.run).getState().latest?.leftOut ?? [],
     writeFile: (name, text) => writeFileTab(page, name, text),

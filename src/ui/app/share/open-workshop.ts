@@ -3,6 +3,7 @@ import { checkArchiveSize, OpenError } from '../../../transfer/app/limits'
 import { baseName } from '../../../transfer/app/paths'
 import { type Folder, isMarkdown, readFolder } from '../../../workshops/format/files'
 import { percentDecoded } from '../../../workshops/format/links'
+import type { WorkshopFiles } from '../../../workshops/format/workshop'
 import { listFileSet } from '../../editor/app/file-set'
 import type { Progress } from '../../editor/app/opening'
 import { withProgress } from '../../editor/app/progress'
@@ -13,28 +14,46 @@ import { exampleFiles } from '../../lessons/workshop/example'
 import {
   begunWorkshops,
   continueWorkshop,
+  findFolder,
   isSameWorkshop,
+  showLinkedPage,
   startWorkshop,
 } from '../../lessons/workshop/start'
-import type { NamedFile, WorkshopSource } from '../../session/owners/features'
+import type { NamedFile, WorkshopOptions, WorkshopSource } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
 import { canonicalUrl } from '../../session/runs/workshop-progress'
 import { lessonTabStore } from '../../session/teaching/lesson-tab'
 import { notify } from '../../session/view/ui-state'
 
-export async function openWorkshop(page: Page, source: WorkshopSource): Promise<void> {
+async function readFiles(folder: Folder): Promise<WorkshopFiles> {
+  const files = await readFolder(folder)
+  // Files without a folder are listed in one that is named `app`.
+  return folder.root === 'app' ? { ...files, name: 'workshop' } : files
+}
+
+export async function isBegunWorkshop(page: Page, folder: Folder): Promise<boolean> {
+  const begun = await begunWorkshops(page)
+  if (begun.length === 0) return false
+  // A folder that is too large for a workshop may still be an app.
+  const files = await readFiles(folder).catch(() => undefined)
+  return files !== undefined && (await findFolder(page, begun, files)) !== undefined
+}
+
+export async function openWorkshop(
+  page: Page,
+  source: WorkshopSource,
+  { keepsPage, openAsApp }: WorkshopOptions = {},
+): Promise<void> {
   if (lessonTabStore(page).getState().examView === 'screen')
     return notify(page, 'Finish the exam first. Then open the workshop.')
   const { url: given, isLinked = false } = 'url' in source ? source : { url: undefined }
   const url = given?.includes('/') ? given : given && percentDecoded(given)
   const open = async (folder: Folder, progress: Progress) => {
     progress.begin('Reading the files…')
-    const files = await readFolder(folder)
+    const files = await readFiles(folder)
     progress.signal.throwIfAborted()
-    // Files without a folder are listed in one that is named `app`.
-    await startWorkshop(page, folder.root === 'app' ? { ...files, name: 'workshop' } : files, {
-      url,
-    })
+    await startWorkshop(page, files, { url, openAsApp })
+    if (url && !keepsPage) await showLinkedPage(page, url)
   }
   const continueStored = async () => {
     const begun = (await begunWorkshops(page)).find(
@@ -42,7 +61,9 @@ export async function openWorkshop(page: Page, source: WorkshopSource): Promise<
     )
     if (!begun) return false
     notify(page, "The workshop couldn't be downloaded, so you have this browser's copy.")
-    return continueWorkshop(page, isSameWorkshop(begun))
+    const isContinued = await continueWorkshop(page, isSameWorkshop(begun))
+    if (url && !keepsPage) await showLinkedPage(page, url)
+    return isContinued
   }
   if (url && !navigator.onLine && (await continueStored())) return
   // A page on GitHub needs the files beside it.

@@ -29,6 +29,7 @@ import { isBuildOrScript } from '../files/limits'
 import { hasUserContent, tabsStore } from '../tabs/tabs'
 import { type FileSet, isArchive, listFileSet } from './file-set'
 import type { Progress } from './opening'
+import { withProgress } from './progress'
 
 /** How many pages of a repository without an app are searched for instructions. */
 const DOWNLOADED_PAGES_MAX = 20
@@ -42,20 +43,33 @@ type Classes = ReadonlyMap<string, FileClass>
 export async function openApp(
   session: Session,
   files: readonly NamedFile[],
-  { progress, isDownloaded }: Pick<OpenOptions, 'progress' | 'isDownloaded'>,
+  options: Pick<OpenOptions, 'progress' | 'isDownloaded' | 'isChosenAsApp'>,
 ): Promise<boolean> {
   const hasArchive = files.some(isArchive)
   const isLoose = !hasArchive && files.every(({ name }) => !name.includes('/'))
   const isPage = files.every(({ name }) => isMarkdown(name))
   if (isLoose && !isPage && (files.length === 1 || files.some(isBuildOrScript))) return false
-  const set = await listFileSet(files, progress)
-  return openFileSet(session, set, {
-    progress,
-    isLoose,
-    isDownloaded,
-    needsApp: hasArchive,
-    source: files,
-  })
+  const set = await listFileSet(files, options.progress)
+  return openFileSet(session, set, { ...options, isLoose, needsApp: hasArchive, source: files })
+}
+
+/** Offers to continue the workshop of which the files are a version (SW5). False if there is none. */
+async function offerToContinue(
+  session: Session,
+  set: FileSet,
+  { source, isDownloaded, isChosenAsApp }: OpenOptions,
+): Promise<boolean> {
+  const { page } = session
+  if ('url' in source || isDownloaded || isChosenAsApp || !supports(session, 'lessons'))
+    return false
+  if (!(await page.features.isBegunWorkshop?.(set))) return false
+  const openAsApp = async () => {
+    await withProgress(page, 'the app', (progress) =>
+      openApp(page.shown, source, { progress, isChosenAsApp: true }),
+    )
+  }
+  void page.features.openWorkshop?.(source, { openAsApp })
+  return true
 }
 
 interface OpenOptions {
@@ -65,6 +79,8 @@ interface OpenOptions {
   readonly needsApp: boolean
   /** A download starts no workshop by itself, because the user agreed only to see its files. */
   readonly isDownloaded?: boolean
+  /** Whether the user has declined to continue the files' workshop. */
+  readonly isChosenAsApp?: boolean
   /** Where to read the files again, if they are to open as a workshop. */
   readonly source: WorkshopSource
 }
@@ -73,8 +89,9 @@ interface OpenOptions {
 export async function openFileSet(
   session: Session,
   set: FileSet,
-  { progress, isLoose, needsApp, isDownloaded, source }: OpenOptions,
+  options: OpenOptions,
 ): Promise<boolean> {
+  const { progress, isLoose, needsApp, isDownloaded, source } = options
   const { page } = session
   const { root, sizes } = set
   const classes = await classify(set, progress)
@@ -99,7 +116,8 @@ export async function openFileSet(
   }
   if (!first && needsApp) throw new OpenError(describeMissingApp(listing))
   if (!first || (isLoose && candidates.every((one) => one.files.length === 1))) return false
-  // The folder may be a new version of the open workshop, which needs no second copy as an app.
+  if (await offerToContinue(session, set, options)) return true
+  // A download may be a new version of the open workshop, which needs no second copy as an app.
   const chosen =
     candidates.length > 1 || (mayBeWorkshop && (mayHaveScenarios(set) || workshopProgressOf(page)))
       ? await progress.ask({ root, candidates, openInstructions })

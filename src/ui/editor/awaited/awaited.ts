@@ -8,9 +8,10 @@ import { lessonTabStore } from '../../session/teaching/lesson-tab'
 import { notify } from '../../session/view/ui-state'
 import { controllerNames, isScriptName } from '../controller/names'
 import { requestEditorAction } from '../editor-commands'
-import { freeTabName, isEarlierTab } from '../tabs/earlier-tabs'
+import { freeTabName } from '../tabs/earlier-tabs'
 import { removeStoredTab, START_CURSOR, type Tab } from '../tabs/tab-storage'
 import { activeTab, findTab, hasUserContent, TABS_MAX, tabsStore } from '../tabs/tabs'
+import { isEarlierTab } from '../tabs/workshop-tabs'
 import { hasLessonStart } from '../text/text-kind'
 
 /** An editor tab that a terminal command is waiting for the user to save or discard. */

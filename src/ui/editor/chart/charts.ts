@@ -9,8 +9,8 @@ import { shareStructure } from '../../session/sources/structural-sharing'
 import { workshopProgressOf } from '../../session/teaching/open-workshop'
 import { notify } from '../../session/view/ui-state'
 import { awaitedIn } from '../awaited/awaited'
-import { isEarlierTab } from '../tabs/earlier-tabs'
 import { activeTab, hasUserContent, isUnsaved, tabsStore } from '../tabs/tabs'
+import { isEarlierTab } from '../tabs/workshop-tabs'
 
 const POLL_INTERVAL_MS = 300
 

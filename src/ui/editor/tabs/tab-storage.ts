@@ -34,6 +34,11 @@ export interface Tab {
   readonly chart?: string | undefined
   /** Like `chart`, for the file of an app that was opened from a folder or an archive. */
   readonly app?: string | undefined
+  /**
+   * The `startId` of the workshop whose file this is, because the tab was last opened or edited there.
+   * Empty if it is no workshop's file any longer. Undefined for any other tab.
+   */
+  readonly workshop?: string | undefined
 }
 
 export type TabOwner = Pick<Tab, 'chart' | 'app'>
@@ -86,7 +91,7 @@ const lastSyncedTexts = perPage(() => new Map<string, string>())
  */
 const forkedStorageIds = perPage(() => new Map<string, string>())
 
-const storageIdOf = (page: Page, id: string) => forkedStorageIds(page).get(id) ?? id
+export const storageIdOf = (page: Page, id: string): string => forkedStorageIds(page).get(id) ?? id
 
 /**
  * Returns the stored text if another window has changed it since this window's last access,
@@ -154,6 +159,19 @@ export function readTabs(page: Page): { readonly tabs: readonly Tab[]; readonly 
   return { tabs, active: String(index.active ?? '') }
 }
 
+/** Returns the stored tabs of a workshop whose text this window hasn't read yet, and marks them as read. */
+export function takeChangedTabs(page: Page, workshop: string): readonly Tab[] {
+  const changed = storedIds()
+    .flatMap((id) => parseStoredTab(read(tabKey(id))))
+    .filter((tab) => tab.workshop === workshop && tab.text !== lastSyncedTexts(page).get(tab.id))
+  for (const { id, text } of changed) lastSyncedTexts(page).set(id, text)
+  return changed
+}
+
+/** Whether another window has closed a tab that this one has stored or read. */
+export const wasClosedElsewhere = (page: Page, id: string): boolean =>
+  lastSyncedTexts(page).has(storageIdOf(page, id)) && read(tabKey(storageIdOf(page, id))) === null
+
 function storedIds(): readonly string[] {
   try {
     return Object.keys(tabStorage())
@@ -166,7 +184,8 @@ function storedIds(): readonly string[] {
 }
 
 function parseStoredTab(value: unknown): readonly Tab[] {
-  const { id, name, text, origin, cursor, watch, head, chart, app } = (value ?? {}) as Partial<Tab>
+  const { id, name, text, origin, cursor, watch, head, chart, app, workshop } = (value ??
+    {}) as Partial<Tab>
   if (typeof id !== 'string' || typeof name !== 'string' || typeof text !== 'string') return []
   const { line = 1, column = 1, scrollTop = 0 } = cursor ?? START_CURSOR
   return [
@@ -180,6 +199,7 @@ function parseStoredTab(value: unknown): readonly Tab[] {
       head,
       chart,
       app,
+      workshop,
     },
   ]
 }

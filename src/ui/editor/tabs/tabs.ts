@@ -14,9 +14,11 @@ import {
   removeStoredTab,
   replaceStoredTab,
   START_CURSOR,
+  storageIdOf,
   type Tab,
   type TabOwner,
 } from './tab-storage'
+import { openStartId } from './workshop-tabs'
 
 /** The limit on open tabs. More would slow down page load and make the tab bar unusable. */
 export const TABS_MAX = 40
@@ -44,6 +46,10 @@ export interface TabsState {
   writeBeside(id: string, name: string, text: string): void
   /** Links a tab to the file of a chart or an app, whose text has the digest `origin`. */
   link(id: string, owner: TabOwner, origin: string): void
+  /** Shows a tab that another window has stored, in place of this window's copy if it has one. */
+  adopt(stored: Tab): void
+  /** Stops treating a tab as a workshop's file, until the user edits it. */
+  disown(id: string): void
   show(id: string): void
   /** Moves the tabs with these names to the front, in that order. */
   moveFirst(names: readonly string[]): void
@@ -68,9 +74,13 @@ function headOf(text: string): string {
   return /^[\s\S]*?\n +name: .*(\n|$)/.exec(text)?.[0] ?? ''
 }
 
-function newTab(name: string, text: string, watch?: string): Tab {
+function newTabId(): string {
   lastNumber += 1
-  const id = `${Date.now().toString(36)}-${lastNumber}`
+  return `${Date.now().toString(36)}-${lastNumber}`
+}
+
+function newTab(name: string, text: string, watch?: string): Tab {
+  const id = newTabId()
   const head = watch === undefined ? undefined : headOf(text)
   return { id, name, text, origin: digestOf(text), cursor: START_CURSOR, watch, head }
 }
@@ -133,6 +143,16 @@ export const tabsStore = pageStore<TabsState>((set, get, page) => {
     change({ tabs: [...get().tabs, tab], active: tab.id })
     get().persist(tab.id)
   }
+  /** The editor shows another text only under another id. */
+  const replace = (existing: Tab, fresh: Tab) => {
+    const { tabs, active } = get()
+    replaceStoredTab(page, existing.id, fresh.id)
+    change({
+      tabs: tabs.map((tab) => (tab === existing ? fresh : tab)),
+      active: active === existing.id ? fresh.id : active,
+    })
+    get().persist(fresh.id)
+  }
   openWorkOf(page).add((isErased) => {
     const { tabs, unpersisted, persist } = get()
     if (isErased) forgetStoredTexts(page)
@@ -149,26 +169,20 @@ export const tabsStore = pageStore<TabsState>((set, get, page) => {
       const { tabs } = get()
       const same = tabs.find((tab) => tab.name === name && tab.text === text)
       if (same) change({ active: same.id })
-      else if (tabs.length < TABS_MAX) add(newTab(uniqueName(name, tabs), text, watch))
+      else if (tabs.length < TABS_MAX)
+        add({ ...newTab(uniqueName(name, tabs), text, watch), workshop: openStartId(page) })
       else return false
       return true
     },
     write(name, text, owner) {
-      const { tabs, active } = get()
-      const existing = tabs.find((tab) => tab.name === name)
+      const existing = get().tabs.find((tab) => tab.name === name)
       if (!existing) {
         get().open(name, text)
         return
       }
       if (existing.text === text && !owner) return
       const { chart, app } = owner ?? existing
-      const fresh = { ...newTab(name, text), chart, app }
-      replaceStoredTab(page, existing.id, fresh.id)
-      change({
-        tabs: tabs.map((tab) => (tab === existing ? fresh : tab)),
-        active: active === existing.id ? fresh.id : active,
-      })
-      get().persist(fresh.id)
+      replace(existing, { ...newTab(name, text), chart, app, workshop: openStartId(page) })
     },
     writeBeside(id, name, text) {
       get().write(name, text)
@@ -178,6 +192,12 @@ export const tabsStore = pageStore<TabsState>((set, get, page) => {
       if (index >= 0) change({ tabs: others.toSpliced(index + 1, 0, ...written), active: id })
     },
     link: (id, { chart, app }, origin) => update(id, { chart, app, origin }),
+    adopt(stored) {
+      const copy = get().tabs.find(({ id }) => storageIdOf(page, id) === stored.id)
+      if (copy) replace(copy, { ...stored, id: newTabId() })
+      else add(stored)
+    },
+    disown: (id) => update(id, { workshop: '' }),
     show: (active) => change({ active }),
     moveFirst(names) {
       const rankOf = ({ name }: Tab) => (names.includes(name) ? names.indexOf(name) : names.length)
@@ -190,7 +210,15 @@ export const tabsStore = pageStore<TabsState>((set, get, page) => {
       update(id, { name: uniqueName(requested, others), chart: undefined, app: undefined })
     },
     edit(id, changes) {
-      set({ tabs: get().tabs.map((tab) => (tab.id === id ? { ...tab, ...changes } : tab)) })
+      const edited = (tab: Tab): Tab => {
+        const isTextChanged = (changes.text ?? tab.text) !== tab.text
+        return {
+          ...tab,
+          ...changes,
+          workshop: (isTextChanged && openStartId(page)) || tab.workshop,
+        }
+      }
+      set({ tabs: get().tabs.map((tab) => (tab.id === id ? edited(tab) : tab)) })
     },
     close(id) {
       const { tabs, active, closed } = get()

@@ -4,7 +4,7 @@ import { Button } from '../../base/controls/button'
 import { DialogFrame } from '../../base/controls/dialog-frame'
 import { TextField } from '../../base/controls/fields'
 import { usePage } from '../../session/owners/contexts'
-import type { WorkshopSource } from '../../session/owners/features'
+import type { WorkshopOptions, WorkshopSource } from '../../session/owners/features'
 import type { WorkshopProgress } from '../../session/runs/workshop-progress'
 import { notify, openDialog } from '../../session/view/ui-state'
 import { FileButton } from '../homework/file-button'
@@ -38,7 +38,7 @@ export default function WorkshopDialog() {
   )
 }
 
-function Match({ opened, begun }: NonNullable<Question['match']>) {
+function Match({ opened, begun, origin: { openAsApp } }: NonNullable<Question['match']>) {
   const page = usePage()
   const resume = async () => {
     if (!(await continueWorkshop(page, isSameWorkshop(begun), opened)))
@@ -55,7 +55,8 @@ function Match({ opened, begun }: NonNullable<Question['match']>) {
         to keep your cluster and your edits, with the text from these files.
       </p>
       <p>If you start again, you get a new cluster. Your earlier cluster stays in Runs.</p>
-      <div className="flex justify-end gap-2">
+      <div className="flex flex-wrap justify-end gap-2">
+        {openAsApp && <Button onClick={() => answer(openAsApp)}>Open as an app</Button>}
         <Button onClick={() => answer(() => startNewRun(page, opened))}>Start again</Button>
         <Button variant="primary" autoFocus onClick={() => answer(resume)}>
           Continue
@@ -70,9 +71,9 @@ function Sources() {
   const [url, setUrl] = useState('')
   const [begun, setBegun] = useState<readonly WorkshopProgress[]>([])
   useEffect(() => void begunWorkshops(page).then(setBegun), [])
-  const open = (source: WorkshopSource) => {
+  const open = (source: WorkshopSource, options?: WorkshopOptions) => {
     openDialog(page, undefined)
-    void page.features.openWorkshop?.(source)
+    void page.features.openWorkshop?.(source, options)
   }
   const openFiles = (files: readonly File[]) =>
     open(files.map((file) => new File([file], file.webkitRelativePath || file.name)))
@@ -93,7 +94,7 @@ function Sources() {
         if (!(await continueWorkshop(page, isSameWorkshop(progress))))
           throw new Error('Its run was deleted. Open its files again.')
         // Looks for a new version. The URL of a collection would ask for the scenario again.
-        if (progress.url && !progress.scenario) open({ url: progress.url })
+        if (progress.url && !progress.scenario) open({ url: progress.url }, { keepsPage: true })
       },
     })),
     { title: 'Your first app', detail: 'An example', run: () => open({ url: 'example' }) },

@@ -1,11 +1,14 @@
 // Starts, continues and leaves the run of a workshop.
 
 import { baseName } from '../../../transfer/app/paths'
+import { percentDecoded } from '../../../workshops/format/links'
 import { readWorkshop, workshopSpec } from '../../../workshops/format/read-workshop'
 import { findScenarios } from '../../../workshops/format/scenario'
 import { isSimilarFolder } from '../../../workshops/format/versions'
 import type { Workshop, WorkshopFiles } from '../../../workshops/format/workshop'
+import { randomUuid } from '../../base/random-uuid'
 import { saveTabs } from '../../commands/shell/tab-files'
+import type { WorkshopOptions } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'
 import { postponedRunStore } from '../../session/runs/postponed-run'
@@ -13,14 +16,24 @@ import type { RunStart } from '../../session/runs/run-start'
 import { allRuns } from '../../session/runs/storage'
 import { switchRun } from '../../session/runs/switch-run'
 import { claimNewRunId, claimStoredRun, savedSpec } from '../../session/runs/tab-run'
-import { type WorkshopProgress, workshopIdentity } from '../../session/runs/workshop-progress'
-import { workshopProgressOf, workshopStore } from '../../session/teaching/open-workshop'
+import {
+  canonicalUrl,
+  type WorkshopProgress,
+  workshopIdentity,
+} from '../../session/runs/workshop-progress'
+import {
+  updateWorkshopProgress,
+  workshopProgressOf,
+  workshopStore,
+} from '../../session/teaching/open-workshop'
 import { notify, openDialog } from '../../session/view/ui-state'
 import { leaveLesson } from '../track-lesson'
 import { hashOf, loadFiles, storeFiles } from './stored-files'
 import { updatedProgress } from './updated-progress'
 
-interface Origin extends Pick<WorkshopProgress, 'url' | 'scenario'> {
+interface Origin
+  extends Pick<WorkshopProgress, 'url' | 'scenario'>,
+    Pick<WorkshopOptions, 'openAsApp'> {
   /** Whether the files are from the browser, and so may be older than those of another run. */
   readonly isStored?: boolean
 }
@@ -30,7 +43,11 @@ export interface Question {
   /** A folder with several scenarios. */
   readonly collection?: { readonly source: WorkshopFiles; readonly origin: Origin }
   /** A folder that resembles a workshop which the user has begun. */
-  readonly match?: { readonly opened: Opened; readonly begun: WorkshopProgress }
+  readonly match?: {
+    readonly opened: Opened
+    readonly begun: WorkshopProgress
+    readonly origin: Origin
+  }
 }
 
 export const questionStore = pageStore<Question>(() => ({}))
@@ -68,7 +85,7 @@ export async function startWorkshop(
   const begun =
     (url ? all.find(isSameWorkshop({ id, url, scenario })) : await findFolder(page, all, source)) ??
     all.find((progress) => progress.id === id)
-  if (begun && !url && !isStored) return ask(page, { match: { opened, begun } })
+  if (begun && !url && !isStored) return ask(page, { match: { opened, begun, origin } })
   if (
     !begun ||
     !(await continueWorkshop(page, isSameWorkshop(begun), isStored ? undefined : opened))
@@ -76,7 +93,7 @@ export async function startWorkshop(
     await startNewRun(page, opened)
 }
 
-async function findFolder(
+export async function findFolder(
   page: Page,
   begun: readonly WorkshopProgress[],
   source: WorkshopFiles,
@@ -95,20 +112,37 @@ interface Opened {
   readonly url?: string | undefined
 }
 
-export async function startNewRun(page: Page, { source, workshop, url }: Opened): Promise<void> {
-  const { title, pages, scenario } = workshop
-  const first = Math.max(
+/** The position of the page that the URL names, or else of the first. */
+function linkedPageOf({ pages }: Workshop, url: string | undefined): number {
+  const name = url && percentDecoded(baseName(url.replace(/[?#].*/, '')))
+  return Math.max(
     0,
-    pages.findIndex(({ path }) => url && path === baseName(url)),
+    pages.findIndex(({ path }) => path === name),
   )
+}
+
+/** Goes to the page that `url` names, if its workshop is open. The first page stands for the whole course. */
+export async function showLinkedPage(page: Page, url: string): Promise<void> {
+  const { run } = page
+  const progress = workshopProgressOf(page)
+  if (!progress?.url || canonicalUrl(progress.url) !== canonicalUrl(url)) return
+  const source = await loadFiles(page, progress.id)
+  const linked = source && linkedPageOf(readWorkshop(source, progress.scenario), url)
+  if (linked && linked !== progress.page)
+    updateWorkshopProgress(run, { page: linked, scrollTop: 0 })
+}
+
+export async function startNewRun(page: Page, { source, workshop, url }: Opened): Promise<void> {
+  const { title, scenario } = workshop
   page.editor.closeStarter()
   const progress = {
     id: storeFiles(page, source),
     title,
     scenario,
     url,
+    startId: randomUuid(),
     earlierTabs: page.editor.tabVersions(),
-    page: first,
+    page: linkedPageOf(workshop, url),
     preparedAt: {},
   }
   await show(page, { spec: workshopSpec(workshop), id: await claimNewRunId(), workshop: progress })
@@ -166,6 +200,8 @@ async function adoptVersion(
 async function show(page: Page, start: RunStart): Promise<void> {
   openDialog(page, undefined)
   leaveLesson(page)
+  // The next workshop may need the names of this one's tabs.
+  if (workshopProgressOf(page)) void saveTabs(page.run.present)
   await switchRun(page.run, start, postponedRunStore(page).getState().openFirstRun?.(start))
 }
 

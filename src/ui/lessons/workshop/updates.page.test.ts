@@ -3,6 +3,7 @@ import { zipSync } from 'fflate'
 import { keys, setMany } from 'idb-keyval'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { renderPage, type TestPage } from '../../../testing/page/page'
+import { openDrop } from '../../editor/files/open-chosen'
 import { findTab } from '../../editor/tabs/tabs'
 import { store } from '../../session/runs/storage'
 import { readFile } from './files'
@@ -31,9 +32,11 @@ function publish(page: TestPage, texts: Texts): void {
   void page.owner.features.openWorkshop?.({ url })
 }
 
+const filesOf = (texts: Texts): File[] =>
+  Object.entries(texts).map(([path, text]) => new File([text], `course/${path}`))
+
 function drop(page: TestPage, texts: Texts): void {
-  const files = Object.entries(texts).map(([path, text]) => new File([text], `course/${path}`))
-  void page.owner.features.openWorkshop?.(files)
+  void page.owner.features.openWorkshop?.(filesOf(texts))
 }
 
 const press = async (page: TestPage, name: string | RegExp, within = 'workshop') =>
@@ -111,6 +114,51 @@ it('SW5 offers to continue a folder with the same name and similar paths', async
   await page.shows(() => page.get('workshop', { page: '1' }))
   drop(page, { 'other.md': '# Another course' })
   await showsText(page, 'Another course')
+})
+
+it('SW5 offers to continue a dropped course that has an app, and copies it only on request', async () => {
+  const page = await renderPage({ spec })
+  const texts = { ...course, 'a.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}' }
+  drop(page, texts)
+  await showsText(page, 'One')
+  await exit(page)
+  void openDrop(page.session, { entries: [], files: filesOf(texts) }, async () => false)
+  await page.shows(() => page.within('workshop-dialog').role('button', 'Continue'))
+  expect(await readFile(page.session, 'course/a.yaml')).toBeUndefined()
+  await press(page, 'Open as an app', 'workshop-dialog')
+  await expectFile(page, 'course/a.yaml', 'ConfigMap')
+})
+
+it('goes to the later page that a link names, unless the student only continues', async () => {
+  const page = await renderPage({ spec })
+  const tree = ['1.md', '2.md', '3.md'].map((path) => ({ path, type: 'blob', sha: path }))
+  const fetching = vi.spyOn(globalThis, 'fetch').mockImplementation(async (address) => {
+    const [, number] = /(\d)\.md$/.exec(String(address)) ?? []
+    return new Response(number ? `# Week ${number}` : JSON.stringify({ tree }))
+  })
+  const open = (name: string) =>
+    page.owner.features.openWorkshop?.({ url: `https://github.com/me/course/blob/main/${name}` })
+  const showsPage = (number: string) => page.shows(() => page.get('workshop', { page: number }))
+  void open('1.md')
+  await page.click(await page.shows(() => page.byText('Allow site')))
+  await showsPage('1')
+  await exit(page)
+  void open('2.md')
+  await showsPage('2')
+  await press(page, 'Next: Week 3')
+  await exit(page)
+
+  const opening = vi.spyOn(page.owner.features, 'openWorkshop')
+  await page.click('learn')
+  await page.click(page.byText('Open workshop…'))
+  await page.click(await page.shows(() => page.byText('Continue on page 3')))
+  await page.shows(() => expect(opening).toHaveResolved())
+  await showsPage('3')
+  fetching.mockImplementation(
+    async () => new Response('', { status: 403, headers: { 'x-ratelimit-remaining': '0' } }),
+  )
+  void open('2.md')
+  await showsPage('2')
 })
 
 it('requests persistent storage once work begins, and warns of a refusal', async () => {

@@ -3,6 +3,7 @@ import type { KubeObject } from '../../../api/object'
 import type { Problem } from '../../../lessons/format/lesson'
 import type { LeftOutFile } from '../../../transfer/app/left-out'
 import type { Edits } from '../../../what-if/fixes/changes'
+import type { Folder } from '../../../workshops/format/files'
 import type { Subject } from '../subject'
 
 /** `app/create-page.ts` supplies these. */
@@ -12,7 +13,9 @@ export interface Features {
   /** Opens the text of a run file, or reports why it can't. */
   openRunFile?(name: string, text: string): void
   /** Opens a teacher's own course from its URL or its files, or reports why it can't. */
-  openWorkshop?(source: WorkshopSource): Promise<void>
+  openWorkshop?(source: WorkshopSource, options?: WorkshopOptions): Promise<void>
+  /** Whether the folder is a version of a workshop that the user has begun. */
+  isBegunWorkshop?(folder: Folder): Promise<boolean>
 }
 
 /**
@@ -29,6 +32,13 @@ export interface NamedFile {
 export type WorkshopSource =
   | readonly NamedFile[]
   | { readonly url: string; readonly isLinked?: boolean }
+
+export interface WorkshopOptions {
+  /** Whether the user stays on the current page, even if the URL names another. */
+  readonly keepsPage?: boolean
+  /** Undefined unless the files may also be an app. */
+  readonly openAsApp?: (() => Promise<void>) | undefined
+}
 
 interface NamedText {
   readonly name: string
@@ -49,6 +59,8 @@ export interface Editor {
   userFiles(): readonly NamedText[]
   /** Identifies each tab with its current text. */
   tabVersions(): readonly string[]
+  /** Reads the open workshop's tabs that another window has stored since this one loaded. */
+  refreshWorkshopTabs(): void
   /** Renames the tabs from before a workshop that have the name of one of its files. */
   freeTabNames(): Promise<void>
   /** The files that were left out of the last opened app. */

@@ -1,6 +1,7 @@
 // Replaces a page's run with another.
 
 import type { ClusterSpec } from '../../../lab/spec/spec'
+import { randomUuid } from '../../base/random-uuid'
 import { openSession } from '../open-session'
 import type { Page } from '../owners/page'
 import { Run } from '../owners/run'
@@ -36,6 +37,7 @@ export async function switchRun(run: Run, next: RunStart, opened?: Session): Pro
   if (run.ended.aborted) return opened?.close()
   run.close()
   showRun(next, opened ?? openRunSession(page, next))
+  if (next.workshop) page.editor.refreshWorkshopTabs()
 }
 
 /** An open workshop continues in the new cluster. */
@@ -43,6 +45,7 @@ export async function restartRun(run: Run, spec: ClusterSpec): Promise<void> {
   const { progress } = workshopStore(run).getState()
   const workshop = progress && {
     ...restartedProgress(progress),
+    startId: randomUuid(),
     earlierTabs: run.page.editor.tabVersions(),
   }
   await switchRun(run, { spec: { ...spec, calls: true }, workshop, id: await claimNewRunId() })

@@ -11,6 +11,8 @@ export interface WorkshopProgress {
   readonly scenario?: string | undefined
   /** The URL of the link that opened it, so that the link also works offline. */
   readonly url?: string | undefined
+  /** Identifies one start in a new cluster, across runs and versions. Undefined up to version 1.2. */
+  readonly startId?: string
   /** The editor's tabs from before the workshop, by `tabVersion`. They are no files until they change. */
   readonly earlierTabs: readonly string[]
   readonly page: number
