@@ -89,6 +89,7 @@ describe.each([
   ['the demo and an added worker', '../../testing/stored/testdata/fb58020e', '6a17fb2383e9'],
   ['a healed app', '../../testing/stored/testdata/2caa2b19', '6ff6966ec33f'],
   ['a workshop on minikube', '../../testing/stored/testdata/6043a78a', '56614a241731'],
+  ['an updated workshop in a cloud', '../../testing/stored/testdata/ddbf0ade0', 'eb3c19d863ba'],
 ])('the saved run with %s', (_, directory, engine) => {
   const readSaved = (file: string) =>
     fs.readFileSync(path.join(import.meta.dirname, directory, file), 'utf8')

@@ -198,6 +198,16 @@ it('updates the workshop of 6043a78a', async () => {
   await expectFile(page, 'site/index.html', 'Grüße v1')
 })
 
+it('continues the workshop of ddbf0ade0, with its later text and the edited file', async () => {
+  const page = await renderPage({ spec })
+  await storeSample('../../../testing/stored/testdata/ddbf0ade0/browser.json')
+  await page.click('learn')
+  await page.click(page.byText('Open workshop…'))
+  await page.click(await page.shows(() => page.byText('Continue on page 2')))
+  await showsText(page, 'Fassung zwei')
+  await expectFile(page, 'kurs/02-deploy/web.yaml', '# meine Änderung')
+})
+
 it('opens a workshop that was stored with an unanswered question about a file', async () => {
   const page = await renderPage({ spec })
   await storeSample('testdata/updated.json')
