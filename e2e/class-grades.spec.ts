@@ -191,7 +191,7 @@ test("SW2 SW3 the grades of 30 students outlast the site's data", async ({ page:
     return student
   })
   const sample = path.join(import.meta.dirname, '../src/ui/app/testdata/record-2.json')
-  const result = JSON.parse(fs.readFileSync(sample, 'utf8')).results.at(-1).text
+  const result = JSON.parse(fs.readFileSync(sample, 'utf8')).results[0].text
   const handIn = (id: string) => Promise.all(students.map((one) => one.sendResult(id, result)))
   const savedCount = async () => JSON.parse(await readRecordFile(teacher)).results.length
   await handIn('first')
@@ -210,8 +210,8 @@ test("SW2 SW3 the grades of 30 students outlast the site's data", async ({ page:
     storageTypes: 'indexeddb,local_storage',
   })
   await handIn('second')
-  await expect(backup).toContainText(/erased the work behind 30 results.*isn't overwritten/)
-  expect(await savedCount()).toBe(30)
+  await expect(backup).toContainText(/erased the work behind 30 results.*more than the record/)
+  await expect.poll(savedCount).toBe(60)
   await press(teacher, 'Restore from file')
   await expect(backup).toContainText('Changes are saved to grades.json')
   await expect(backup).not.toContainText('has erased')
@@ -221,5 +221,7 @@ test("SW2 SW3 the grades of 30 students outlast the site's data", async ({ page:
   expect(await savedCount()).toBe(90)
   await teacher.keyboard.press('Escape')
   await expect(teacher.getByTestId('narrator')).toContainText("erased this site's data")
+  await teacher.reload()
+  await expect(teacher.getByTestId('class-button')).toBeVisible()
   for (const student of students) student.close()
 })

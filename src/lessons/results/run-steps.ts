@@ -6,6 +6,7 @@ import type { Lesson } from '../format/lesson'
 import { checksAt } from '../play/exam'
 import { originOf } from '../play/start'
 import { solutionSession } from '../play/step'
+import type { ResultRun } from './result-file'
 
 /** The positions of the steps that a run begins, in the order of its inputs. */
 export function stepsBegunIn({ inputs }: RecordedRun): readonly number[] {
@@ -62,6 +63,11 @@ export function stepsPlayedIn({ inputs }: RecordedRun): ReadonlySet<number> {
     if (command?.type === 'typeLine' && command.session === solutionSession) played.add(step)
   }
   return played
+}
+
+export function stepsClaimedBy(run: ResultRun): readonly number[] {
+  const played = stepsPlayedIn(run)
+  return (run.state?.stepsDone ?? stepsBegunIn(run)).filter((step) => !played.has(step))
 }
 
 /**

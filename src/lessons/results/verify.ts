@@ -10,7 +10,7 @@ import { parseVariant } from '../format/parse-variant'
 import { revisionOf } from '../format/revision'
 import { recheck } from './recheck'
 import { type Result, type ResultRun, shorten } from './result-file'
-import { stepsBegunIn, stepsPlayedIn, validateStepOrder } from './run-steps'
+import { stepsBegunIn, stepsClaimedBy, validateStepOrder } from './run-steps'
 import { NotVerified, type Verifier } from './verifier'
 import { isEarned, type VerifiedRun, verifyRun } from './verify-run'
 
@@ -74,11 +74,6 @@ export async function verifyResult(result: Result, verifier: Verifier): Promise<
       ([run]) => runs.length === 0 || !stepsClaimedBy(run).every((step) => earned.has(step)),
     ) ?? []
   return rejection ? { runs, rejection } : { runs, ignored: [...rejections.values()] }
-}
-
-export function stepsClaimedBy(run: ResultRun): readonly number[] {
-  const played = stepsPlayedIn(run)
-  return (run.state?.stepsDone ?? stepsBegunIn(run)).filter((step) => !played.has(step))
 }
 
 export function stepsEarnedIn(runs: readonly VerifiedRun[]): ReadonlySet<number> {

@@ -5,7 +5,10 @@ import { vi } from 'vitest'
 export class FaultyBrowser {
   /** How many more writes succeed. 0 is a full disk. Closing the page afterwards is a crash. */
   writesLeft = Number.POSITIVE_INFINITY
-  readonly #connections = new Set<IDBDatabase>()
+  /** Each open connection, with its profile. */
+  readonly #connections = new Map<IDBDatabase, number>()
+  readonly #databases = [new IDBFactory(), new IDBFactory()]
+  #profile = 0
   readonly #channels = new Set<BroadcastChannel>()
   #pendingCount = 0
 
@@ -17,7 +20,7 @@ export class FaultyBrowser {
       names,
       mode,
     ) {
-      browser.#connections.add(this)
+      browser.#connections.set(this, browser.#profile)
       if (mode === 'readwrite') browser.countWrite()
       const started = transaction.call(this, names, mode)
       browser.#pendingCount++
@@ -36,7 +39,7 @@ export class FaultyBrowser {
       class {
         readonly name: string
         constructor(name: string) {
-          this.name = name
+          this.name = `${browser.#profile}/${name}`
           browser.#channels.add(this as unknown as BroadcastChannel)
         }
         postMessage(data: unknown): void {
@@ -49,6 +52,12 @@ export class FaultyBrowser {
     this.erase()
   }
 
+  /** Switches to profile 0 or 1, each with its own databases and channels. Call it while idle. */
+  switchProfile(profile: number): void {
+    this.#profile = profile
+    vi.stubGlobal('indexedDB', this.#databases[profile])
+  }
+
   /** Throws if this write fails. */
   countWrite(): void {
     if (this.writesLeft === 0) throw new DOMException('The disk is full', 'QuotaExceededError')
@@ -57,9 +66,13 @@ export class FaultyBrowser {
 
   /** Clears the site's data. As in a browser, open connections close, and `sessionStorage` stays. */
   erase(): void {
-    for (const connection of this.#connections) forceCloseDatabase(connection as never)
-    this.#connections.clear()
-    vi.stubGlobal('indexedDB', new IDBFactory())
+    for (const [connection, profile] of this.#connections) {
+      if (profile !== this.#profile) continue
+      forceCloseDatabase(connection as never)
+      this.#connections.delete(connection)
+    }
+    this.#databases[this.#profile] = new IDBFactory()
+    this.switchProfile(this.#profile)
     localStorage.clear()
   }
 

@@ -1,60 +1,44 @@
-// A teacher's two windows receive results and keep a file current, under random faults.
+// A teacher's two browsers, one of them with two windows, keep one file current under random faults.
 import { expect, vi } from 'vitest'
+import { openRules } from '../../lessons/exam/class-rules'
 import { type Random, randomStream } from '../../sim/random'
 import { ClassRecord } from '../../ui/app/class/record/class-record'
-import { parseRecord, type RecordFile, serializeRecord } from '../../ui/app/class/record/entries'
-import {
-  contentHashOf,
-  RecordBackup,
-  type RecordFileHandle,
-} from '../../ui/app/class/record/record-backup'
+import { type Entry, presentOn, type RecordFile } from '../../ui/app/class/record/entries'
+import { contentHashOf, RecordBackup } from '../../ui/app/class/record/record-backup'
+import { mergeFile } from '../../ui/app/class/record/rule-changes'
 import { pick } from '../swarm/faults'
 import { FaultyBrowser } from './faulty-browser'
+import { emptyFile, factsIn, SharedRecordFile } from './shared-record-file'
 
-const ACTION_COUNT = 60
-const emptyFile: RecordFile = {
-  classId: 'class',
-  students: [],
-  lessons: [],
-  rules: [],
-  results: [],
+const ACTION_COUNT = 80
+/** The browser's profile that each window belongs to. */
+const WINDOW_PROFILES = [0, 0, 1]
+const STUDENTS = ['a', 'b']
+const EXAMS = ['ckad', 'cka']
+
+/** The model of one browser. */
+interface Profile {
+  /** The facts that were acknowledged or restored since the last erasure, and not replaced. */
+  readonly stored: Set<string>
+  /** The rules that the teacher has replaced here, which may therefore leave the file. */
+  readonly revoked: Set<string>
 }
-const idsIn = ({ results }: RecordFile) => results.map(({ id }) => id)
 
-interface TeacherWindow {
+interface TeacherWindow extends Profile {
   readonly record: ClassRecord
   readonly backup: RecordBackup
 }
 
+type Actions = { readonly [name: string]: () => unknown }
+
 class RecordSwarm {
   readonly #browser = new FaultyBrowser()
+  readonly #file = new SharedRecordFile(this.#browser)
   readonly #random: Random
+  readonly #profiles = [0, 1].map((): Profile => ({ stored: new Set(), revoked: new Set() }))
   readonly #windows: TeacherWindow[] = []
-  /** Every content that the file has had. The last is its present one. */
-  readonly #versions = [emptyFile]
-  #access: 'granted' | 'denied' | 'moved' = 'granted'
-  /** The model: the results that were acknowledged or restored since the last erasure. */
-  readonly #stored = new Set<string>()
-  /** The results that a write has removed from the file. */
-  readonly #overwritten: string[] = []
-  #resultCount = 0
-
-  readonly #handle = {
-    queryPermission: async () => (this.#access === 'denied' ? 'denied' : 'granted'),
-    getFile: async () => {
-      if (this.#access === 'moved') throw new DOMException('Moved', 'NotFoundError')
-      return new Blob([serializeRecord(this.#file)])
-    },
-    createWritable: async () => ({
-      write: async (content: Blob) => {
-        this.#browser.countWrite()
-        const next = parseRecord(await content.text()) as RecordFile
-        this.#overwritten.push(...idsIn(this.#file).filter((id) => !idsIn(next).includes(id)))
-        this.#versions.push(next)
-      },
-      close() {},
-    }),
-  } as unknown as RecordFileHandle
+  /** Numbers the results, days, lessons and rules, so that each is new. */
+  #count = 0
 
   constructor(seed: number) {
     this.#random = randomStream(seed, 'record')
@@ -65,50 +49,90 @@ class RecordSwarm {
     )
   }
 
-  get #file(): RecordFile {
-    return this.#versions.at(-1)!
-  }
-
   async run(log: string[]): Promise<void> {
-    for (const index of [0, 1]) await this.#reload(index)
+    for (const index of WINDOW_PROFILES.keys()) await this.#reload(index)
+    for (const index of [0, 2]) await this.#choose(this.#focus(index))
     for (let count = 0; count < ACTION_COUNT; count++) {
-      const index = this.#random.below(2)
-      const [name, act] = pick(this.#random, Object.entries(this.#actions(index)))
+      const index = this.#random.below(WINDOW_PROFILES.length)
+      const window = this.#focus(index)
+      const actions = { ...this.#teaching(window), ...this.#saving(window), ...this.#faults(index) }
+      const [name, act] = pick(this.#random, Object.entries(actions))
       log.push(`${name} ${index}`)
       await act()
+      // Otherwise the page's own timer would write, a few seconds later.
+      if (this.#random.chance(500)) await this.#sync(this.#windows[index]!)
       await this.#browser.idle()
-      expect(this.#overwritten, 'SW3 the file lost results').toEqual([])
+      expect(this.#file.lost, 'SW3 the file lost entries').toEqual([])
     }
     this.#repair()
-    await this.#choose(this.#windows[0]!)
-    expect(await this.#sync(this.#windows[0]!), 'SW1 the backup recovers').toBe(true)
-    await this.#reload(1)
+    this.#file.duringWrite = undefined
+    for (const index of [0, 2]) {
+      await this.#choose(this.#focus(index))
+      expect(await this.#sync(this.#focus(index)), 'SW1 the backup recovers').toBe(true)
+      await this.#reload(index)
+    }
+    expect(this.#file.lost, 'SW3 the file lost entries').toEqual([])
   }
 
-  #actions(index: number): { readonly [name: string]: () => unknown } {
+  #teaching(window: TeacherWindow): Actions {
+    const random = this.#random
+    const id = pick(random, STUDENTS)
+    const newcomer = { kind: 'student', id, name: id, alias: id, days: [] } as const
+    const student = window.record.find('student', id) ?? newcomer
+    return {
+      receive: () => this.#receive(window, this.#count++),
+      receiveAgain: () => this.#receive(window, random.below(this.#count + 1)),
+      attend: () => this.#write(window, presentOn(`d${this.#count++}`, student)),
+      removeStudent: () => this.#write(window, { ...student, isRemoved: true }),
+      bringLesson: () => {
+        const lesson = { id: `l${this.#count++}`, title: '', text: '', atMs: 0 }
+        return this.#write(window, { kind: 'lesson', ...lesson })
+      },
+      changeRules: () => {
+        const rules = { ...openRules, round: ++this.#count }
+        return this.#write(window, { kind: 'rules', id: pick(random, EXAMS), rules })
+      },
+    }
+  }
+
+  #saving(window: TeacherWindow): Actions {
+    const file = this.#file
+    const addResult = () => {
+      const added = { id: `r${this.#count++}`, student: 'a', atMs: 0, text: 'work' }
+      file.versions.push({ ...file.content, results: [...file.content.results, added] })
+    }
+    return {
+      choose: () => this.#choose(window),
+      openOlderFile: () => this.#restore(window, pick(this.#random, file.versions)),
+      putBackOlderFile: () => file.versions.push(pick(this.#random, file.versions)),
+      changeFileDuringWrite: () => {
+        file.duringWrite = addResult
+      },
+    }
+  }
+
+  #faults(index: number): Actions {
     const window = this.#windows[index]!
     const random = this.#random
     return {
-      receive: () => this.#receive(window, `r${this.#resultCount++}`),
-      receiveAgain: () => this.#receive(window, `r${random.below(this.#resultCount + 1)}`),
-      choose: () => this.#choose(window),
-      sync: () => this.#sync(window),
       reload: () => this.#reload(index),
-      openOlderFile: () => this.#restore(window, pick(random, this.#versions)),
-      putBackOlderFile: () => this.#versions.push(pick(random, this.#versions)),
-      changeFile: () => {
-        const added = { id: `r${this.#resultCount++}`, student: 'a', atMs: 0, text: 'work' }
-        this.#versions.push({ ...this.#file, results: [...this.#file.results, added] })
-      },
       erase: () => this.#erase(window),
+      eraseWhileClosed: async () => {
+        this.#browser.erase()
+        window.stored.clear()
+        for (const [other, profile] of WINDOW_PROFILES.entries())
+          if (profile === WINDOW_PROFILES[index]) await this.#reload(other)
+        const { saved } = this.#windows[index]!.backup.store.getState()
+        expect(saved, 'SW2 an erased record is called saved').toBeUndefined()
+      },
       breakOrRepair: () => {
         this.#repair()
         if (random.chance(250)) this.#browser.writesLeft = 0
-        if (random.chance(250)) this.#access = pick(random, ['denied', 'moved'] as const)
+        if (random.chance(250)) this.#file.access = pick(random, ['denied', 'moved'] as const)
       },
       crash: async () => {
         this.#browser.writesLeft = random.below(3)
-        await this.#receive(window, `r${this.#resultCount++}`)
+        await this.#receive(window, this.#count++)
         await window.backup.sync()
         this.#repair()
         await this.#reload(index)
@@ -116,40 +140,74 @@ class RecordSwarm {
     }
   }
 
-  #repair(): void {
-    this.#browser.writesLeft = Number.POSITIVE_INFINITY
-    this.#access = 'granted'
+  #focus(index: number): TeacherWindow {
+    this.#browser.switchProfile(WINDOW_PROFILES[index]!)
+    return this.#windows[index]!
   }
 
-  async #receive({ record }: TeacherWindow, id: string): Promise<void> {
-    if ((await record.has('a', id)) || (await record.add('a', id, 'work'))) this.#stored.add(id)
+  #repair(): void {
+    this.#browser.writesLeft = Number.POSITIVE_INFINITY
+    this.#file.access = 'granted'
+  }
+
+  async #receive({ record, stored }: TeacherWindow, number: number): Promise<void> {
+    const id = `r${number}`
+    if ((await record.has('a', id)) || (await record.add('a', id, 'work')))
+      stored.add(`result a ${id}`)
     else expect(record.store.getState().error, 'SW1 a failed write is reported').toBeDefined()
   }
 
-  async #restore({ record }: TeacherWindow, file: RecordFile): Promise<boolean> {
-    const isAdded = await record.merge(file)
-    if (isAdded) for (const id of idsIn(file)) this.#stored.add(id)
-    return isAdded
+  /** Makes a change of the teacher's. New rules revoke the earlier ones. */
+  async #write({ record, stored, revoked }: TeacherWindow, entry: Entry): Promise<void> {
+    await record.refresh()
+    const before = factsOf(record.find(entry.kind, entry.id))
+    if (!(await record.write([entry]))) return
+    for (const fact of before.filter(isRules)) {
+      stored.delete(fact)
+      revoked.add(fact)
+    }
+    for (const fact of factsOf(entry)) stored.add(fact)
   }
 
-  async #choose(window: TeacherWindow): Promise<void> {
-    if (this.#access !== 'moved' && (await this.#restore(window, this.#file)))
-      await window.backup.choose(this.#handle, await this.#handle.getFile())
-  }
-
-  /** Returns whether the page calls the file current. */
-  async #sync({ record, backup }: TeacherWindow): Promise<boolean> {
-    await backup.sync()
-    const { handle, problem, saved } = backup.store.getState()
-    if (!handle || problem || saved?.revision !== contentHashOf(record)) return false
-    expect(this.#missingIn(this.#file), 'SW1 a current file lacks results').toEqual([])
+  /** Adds a file. Where its rules differ, the teacher takes them or keeps the record's. */
+  async #restore(window: TeacherWindow, file: RecordFile): Promise<boolean> {
+    const unconfirmed = await mergeFile(window.record, file)
+    if (!unconfirmed) return false
+    for (const fact of factsIn(file)) if (!isRules(fact)) window.stored.add(fact)
+    for (const entry of unconfirmed) {
+      window.revoked.add(factsOf(entry).find(isRules)!)
+      if (this.#random.chance(500)) await this.#write(window, entry)
+    }
+    const missing = missingIn(await window.record.toFile(), window)
+    expect(missing, "SW3 a file undid the teacher's change").toEqual([])
     return true
   }
 
-  async #erase({ record }: TeacherWindow): Promise<void> {
-    const count = this.#stored.size
+  async #choose(window: TeacherWindow): Promise<void> {
+    const { content, access } = this.#file
+    if (access !== 'moved' && (await this.#restore(window, content)))
+      await window.backup.choose(this.#file.handleFor(window.revoked), content)
+    await this.#browser.idle()
+  }
+
+  /** Returns whether the page calls the file current. */
+  async #sync(window: TeacherWindow): Promise<boolean> {
+    const { record, backup } = window
+    const { duringWrite } = this.#file
+    await backup.sync()
+    // A write that another one has overtaken is repeated a few seconds later.
+    if (duringWrite) await backup.sync()
+    await this.#browser.idle()
+    const { handle, problem, saved } = backup.store.getState()
+    if (!handle || problem || saved?.revision !== contentHashOf(record)) return false
+    expect(missingIn(this.#file.content, window), 'SW1 a current file lacks entries').toEqual([])
+    return true
+  }
+
+  async #erase({ record, stored }: TeacherWindow): Promise<void> {
+    const count = [...stored].filter((fact) => fact.startsWith('result')).length
     this.#browser.erase()
-    this.#stored.clear()
+    stored.clear()
     await this.#browser.idle()
     // The teacher may act before the window's next check.
     if (this.#random.chance(700)) return
@@ -161,15 +219,26 @@ class RecordSwarm {
   }
 
   async #reload(index: number): Promise<void> {
+    this.#focus(index)
     const record = new ClassRecord(emptyFile.classId)
-    this.#windows[index] = { record, backup: new RecordBackup(record) }
+    const profile = this.#profiles[WINDOW_PROFILES[index]!]!
+    this.#windows[index] = { ...profile, record, backup: new RecordBackup(record) }
     await this.#browser.idle()
-    expect(this.#missingIn(await record.toFile()), 'SW4 the database lacks results').toEqual([])
+    expect(missingIn(await record.toFile(), profile), 'SW4 the database lacks entries').toEqual([])
   }
+}
 
-  #missingIn(file: RecordFile): string[] {
-    return [...this.#stored].filter((id) => !idsIn(file).includes(id))
-  }
+const isRules = (fact: string) => fact.startsWith('rules ')
+
+function factsOf(entry: Entry | undefined): string[] {
+  if (entry?.kind === 'student') return factsIn({ students: [entry] })
+  if (entry?.kind === 'lesson') return factsIn({ lessons: [entry] })
+  return entry?.kind === 'rules' ? factsIn({ rules: [entry] }) : []
+}
+
+function missingIn(file: RecordFile, { stored }: Profile): string[] {
+  const facts = new Set(factsIn(file))
+  return [...stored].filter((fact) => !facts.has(fact))
 }
 
 export const runRecordSwarm = (seed: number, log: string[]): Promise<void> =>

@@ -1,10 +1,17 @@
 // @vitest-environment jsdom
 import 'fake-indexeddb/auto'
 import { afterEach, expect, it, vi } from 'vitest'
-import * as backupContent from '../../ui/app/class/record/backup-content'
+import * as backupClient from '../../ui/app/class/record/backup-client'
+import { nextContent } from '../../ui/app/class/record/backup-content'
 import { ClassRecord } from '../../ui/app/class/record/class-record'
+import { type RecordFile, serializeRecord } from '../../ui/app/class/record/entries'
+import { parseRecord } from '../../ui/app/class/record/parse-record'
 import { runRecordSwarm } from './record-swarm'
 import { runStudentSwarm } from './student-swarm'
+
+vi.mock('../../ui/app/class/record/backup-client', async () => ({
+  nextContentInWorker: (await import('../../ui/app/class/record/backup-content')).nextContent,
+}))
 
 const firstSeed = Number(process.env.KUBARIUM_SEED ?? 1)
 const seeds = Array.from(
@@ -59,8 +66,15 @@ function replace(path: string, exports: object): void {
   vi.doMock(path, async (original) => ({ ...(await original<object>()), ...exports }))
 }
 
-const overwriteFile = () =>
-  vi.spyOn(backupContent, 'nextContent').mockImplementation((record) => record.toFile())
+/** Makes each backup overlook a part of its file, which `ignored` replaces. */
+const overlook = (ignored: (old: RecordFile) => Partial<RecordFile>) => () =>
+  vi.spyOn(backupClient, 'nextContentInWorker').mockImplementation(async (request) => {
+    const old = parseRecord(await request.file.text()) as RecordFile
+    const file = new Blob([serializeRecord({ ...old, ...ignored(old) })])
+    return nextContent({ ...request, file })
+  })
+const overlookInStudents = (ignored: object) =>
+  overlook(({ students }) => ({ students: students.map((one) => ({ ...one, ...ignored })) }))
 const trustMemory = () =>
   vi.spyOn(ClassRecord.prototype, 'has').mockImplementation(async function (
     this: ClassRecord,
@@ -72,7 +86,11 @@ const trustMemory = () =>
 
 it.each([
   ['a restore that trusts memory', runRecordSwarm, trustMemory],
-  ["a backup that doesn't read its file", runRecordSwarm, overwriteFile],
+  ["a backup that drops its file's results", runRecordSwarm, overlook(() => ({ results: [] }))],
+  ["a backup that drops its file's lessons", runRecordSwarm, overlook(() => ({ lessons: [] }))],
+  ["a backup that drops its file's rules", runRecordSwarm, overlook(() => ({ rules: [] }))],
+  ["a backup that drops its file's days", runRecordSwarm, overlookInStudents({ days: [] })],
+  ['a backup that undoes a removal', runRecordSwarm, overlookInStudents({ isRemoved: undefined })],
   [
     "progress that overwrites another tab's",
     runStudentSwarm,

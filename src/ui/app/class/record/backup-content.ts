@@ -1,32 +1,66 @@
-// Decides what may replace a record's file (SW3).
+// Computes the next content of a record's file: the union of the file and the record (SW3).
 import { jsonEqual } from '../../../../std/json-equal'
-import type { ClassRecord } from './class-record'
-import { type Received, type RecordFile, resultEntryOf, supersedes } from './entries'
+import {
+  isSuperseded,
+  mergeStudent,
+  parseStoredRecord,
+  type Received,
+  type RecordFile,
+  type ResultEntry,
+  type RulesEntry,
+  serializeRecord,
+} from './entries'
 
-const keyOf = ({ student, id }: Omit<Received, 'text'>) => `${student}/${id}`
-
-/** The next content of a file that has `old` now. Undefined if that has anything the record lacks. */
-export async function nextContent(
-  record: ClassRecord,
-  old: RecordFile,
-): Promise<RecordFile | undefined> {
-  const next = await record.toFile()
-  const keys = new Set(next.results.map(keyOf))
-  const included = record.all('result').filter((result) => keys.has(keyOf(result)))
-  const dropped = old.results.filter((result) => !keys.has(keyOf(result)))
-  const isReplaced = (result: Received) => {
-    const entry = resultEntryOf(result)
-    return included.some((later) => supersedes(later, entry))
-  }
-  const hasEntries = [...old.students, ...old.lessons].every(({ kind, id }) =>
-    record.find(kind, id),
-  )
-  if (!hasEntries || !dropped.every(isReplaced)) return undefined
-  // A superseded result leaves only to make room for a new one, so the count never falls.
-  const kept = dropped.slice(0, Math.max(0, old.results.length - next.results.length))
-  const declined = old.rules.filter(({ id }) => !record.rulesOf(id))
-  return { ...next, rules: [...next.rules, ...declined], results: [...kept, ...next.results] }
+export interface BackupRequest {
+  readonly file: Blob
+  /** The record's content. */
+  readonly own: RecordFile
+  readonly intact: readonly ResultEntry[]
+  /** Only these rules may leave the file, because the teacher chose the record's over them. */
+  readonly seenRules: readonly RulesEntry[]
 }
 
-export const hasOtherRules = (record: ClassRecord, file: RecordFile): boolean =>
-  file.rules.some(({ id, rules }) => !jsonEqual(rules, record.rulesOf(id)))
+export interface NextContent {
+  readonly content: Blob
+  readonly seenRules: readonly RulesEntry[]
+  /** Whether adding the file would change the record. */
+  readonly isAhead: boolean
+}
+
+type Keyed = Pick<Received, 'id'> & Partial<Pick<Received, 'student'>>
+
+const keyOf = ({ student = '', id }: Keyed) => `${student}/${id}`
+
+/** The entries of `list` whose keys aren't in `other`. */
+function without<T extends Keyed>(list: readonly T[], other: readonly Keyed[]): T[] {
+  const keys = new Set(other.map(keyOf))
+  return list.filter((entry) => !keys.has(keyOf(entry)))
+}
+
+/** Of two entries with one key, that of `first` stays. */
+function union<T extends Keyed>(first: readonly T[], second: readonly T[]): T[] {
+  return [...first, ...without(second, first)]
+}
+
+/** Undefined if the file isn't a record of the same class. */
+export async function nextContent(request: BackupRequest): Promise<NextContent | undefined> {
+  const { file, own, intact, seenRules } = request
+  const old = parseStoredRecord(await file.text())
+  if (typeof old === 'string' || old.classId !== own.classId) return undefined
+  const merged = own.students.map((student) =>
+    mergeStudent(student, old.students.find(({ id }) => id === student.id) ?? student),
+  )
+  const students = union(merged, old.students)
+  const knownRules = [...own.rules, ...seenRules]
+  const unseen = old.rules.filter((entry) => !knownRules.some((known) => jsonEqual(known, entry)))
+  const rules = union(unseen, union(own.rules, old.rules))
+  const lessons = union(old.lessons, own.lessons)
+  const results = union(old.results, own.results)
+  const isAhead =
+    !jsonEqual(students, own.students) ||
+    unseen.length > 0 ||
+    lessons.length > own.lessons.length ||
+    without(old.results, intact).some((result) => !isSuperseded(result, intact))
+  const text = serializeRecord({ classId: own.classId, students, lessons, rules, results })
+  return { content: new Blob([text]), seenRules: without(rules, unseen), isAhead }
+}

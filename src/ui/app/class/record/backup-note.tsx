@@ -4,6 +4,7 @@ import { useStore } from 'zustand'
 import { Button } from '../../../base/controls/button'
 import { ManualLink } from '../../../base/controls/manual-link'
 import type { ClassRecord } from './class-record'
+import type { RecordFile } from './entries'
 import {
   BACKUP_PROBLEMS,
   backupOf,
@@ -20,8 +21,8 @@ declare function showOpenFilePicker(): Promise<[RecordFileHandle]>
 
 interface Props {
   readonly record: ClassRecord
-  /** Resolves to whether the file's content is now in the record. */
-  addFile(json: string): Promise<boolean>
+  /** Resolves to the file's content once it is in the record. Undefined if it wasn't added. */
+  addFile(json: string): Promise<RecordFile | undefined>
   onError(cause: unknown): void
 }
 
@@ -34,8 +35,8 @@ export function BackupNote({ record, addFile, onError }: Props) {
   const [isPersistent, setIsPersistent] = useState(false)
   useEffect(() => void navigator.storage?.persisted?.().then(setIsPersistent), [])
   const choose = async (chosen: RecordFileHandle) => {
-    const content = await chosen.getFile()
-    if (!(await addFile(await content.text()))) return
+    const content = await addFile(await (await chosen.getFile()).text())
+    if (!content) return
     // After a long merge, the browser needs another click to ask, so Resume saving appears.
     await chosen.requestPermission({ mode: 'readwrite' }).catch(() => {})
     await backup.choose(chosen, content)

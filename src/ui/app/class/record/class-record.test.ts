@@ -8,9 +8,10 @@ import { randomStream } from '../../../../sim/random'
 import { eventually, TestRelay } from '../../../../testing/class/test-relay'
 import sample from '../../testdata/record-1.json?raw'
 import { ClassRecord } from './class-record'
-import { parseRecord, type RecordFile, serializeRecord } from './entries'
+import { type RecordFile, serializeRecord } from './entries'
 import { gradesCsv } from './grades'
 import { openOutbox } from './outbox'
+import { parseRecord } from './parse-record'
 
 const firstSeed = Number(process.env.KUBARIUM_SEED ?? 1)
 const seeds = Array.from(

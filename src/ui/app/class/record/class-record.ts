@@ -12,13 +12,15 @@ import type { ClassRules } from '../../../../lessons/exam/class-rules'
 import { jsonEqual } from '../../../../std/json-equal'
 import {
   type Entry,
-  migratedRules,
+  isSuperseded,
+  mergeStudent,
   type Received,
   type RecordFile,
   type ResultEntry,
   resultEntryOf,
   supersedes,
 } from './entries'
+import { migratedRules } from './parse-record'
 
 /** These keep one student from filling the teacher's storage. The length is in characters. */
 const STUDENT_RESULTS_MAX = 500
@@ -38,7 +40,7 @@ const textKeyOf = ({ student, id }: Pick<Received, 'student' | 'id'>) =>
 interface RecordState {
   /** Undefined until they are read. */
   readonly entries?: ReadonlyMap<string, Entry>
-  /** The keys of the results whose texts the browser has erased. */
+  /** The keys of the results whose runs the browser has erased. */
   readonly erased: readonly string[]
   readonly error?: string | undefined
 }
@@ -89,7 +91,7 @@ export class ClassRecord {
     ).then(Boolean, () => false)
   }
 
-  /** The results that had their texts at the latest `refresh`. */
+  /** The results that hadn't lost a run at the latest `refresh`. */
   intactResults(): ResultEntry[] {
     const erased = new Set(this.store.getState().erased)
     return this.all('result').filter((result) => !erased.has(keyOf(result)))
@@ -169,16 +171,18 @@ export class ClassRecord {
   async merge(file: RecordFile): Promise<boolean> {
     await this.refresh()
     const isStored = await Promise.all(file.results.map(({ student, id }) => this.has(student, id)))
-    const students = file.students.map((added) => {
-      const own = this.find('student', added.id) ?? added
-      return { ...own, days: [...new Set([...own.days, ...added.days])] }
-    })
+    const students = file.students.map((added) =>
+      mergeStudent(this.find('student', added.id) ?? added, added),
+    )
     // A rule of format 1 in a lesson would take effect at the next load, without a confirmation.
     const lessons = file.lessons
       .filter(({ id }) => !this.find('lesson', id))
       .map(({ allowsOneAttempt: _, ...lesson }) => lesson)
     const rules = file.rules.filter(({ id }) => !this.rulesOf(id))
-    const results = file.results.filter((_, index) => !isStored[index])
+    const intact = this.intactResults()
+    const results = file.results.filter(
+      (result, index) => !isStored[index] && !isSuperseded(result, intact),
+    )
     return this.write([...students, ...lessons, ...rules], results)
   }
 
@@ -206,7 +210,8 @@ export class ClassRecord {
       // Stored rules replace the migrated ones.
       this.#apply([...migrated.filter(({ id }) => !this.rulesOf(id)), ...read], [])
     }
-    const results = this.all('result')
+    // A result without a run only reports that work has begun, and its entry still does.
+    const results = this.all('result').filter(({ steps }) => steps)
     const hasText = (result: ResultEntry) => stored.has(textKeyOf(result))
     // Another window may just have removed a superseded result.
     const erased = results

@@ -2,7 +2,8 @@
 // - The object store `record` has an `Entry` under `student//ID`, `lesson//ID`, `rules//ID` and
 //   `result/STUDENT/ID`. `text/STUDENT/ID` has a result file, unless the browser has erased it.
 // - A record file is `{ kubarium: 'record', format, classId, students, lessons, rules, results }`.
-//   A result there is `{ id, student, atMs, text }`, without its check.
+//   A result there is `{ id, student, atMs, text }`, without its check. Version 1.2 rejects a file
+//   in which a student has `returnCount`.
 // - Format 1 has no `rules`. They are derived from an exam's `allowsOneAttempt` and its text, with
 //   round 0, in which no attempt is practice.
 // - The backup's state is in the object store `backups` of the database `kubarium-backups`, under
@@ -19,16 +20,14 @@ import {
   optional,
   time,
 } from '../../../../lab/commands/checks'
-import { type ClassRules, openRules, validateRules } from '../../../../lessons/exam/class-rules'
-import { hasReview } from '../../../../lessons/exam/review'
+import { type ClassRules, validateRules } from '../../../../lessons/exam/class-rules'
 import type { Score } from '../../../../lessons/exam/score'
-import { parseLesson } from '../../../../lessons/format/parse-lesson'
 import {
   parseResult,
   RESULT_BYTES_MAX,
   type SittingReport,
 } from '../../../../lessons/results/result-file'
-import { stepsClaimedBy } from '../../../../lessons/results/verify'
+import { stepsClaimedBy } from '../../../../lessons/results/run-steps'
 import { isPlainObject } from '../../../../std/plain-object'
 import { THIS_BUILD } from '../../../session/runs/this-build'
 
@@ -40,6 +39,25 @@ export interface StudentEntry {
   /** The teacher's local dates on which the student was connected, such as `2027-01-31`. */
   readonly days: readonly string[]
   readonly isRemoved?: boolean | undefined
+  /** How often the student has come back after a removal. Undefined if never. */
+  readonly returnCount?: number | undefined
+}
+
+/** The student after connecting on that day, which ends a removal. */
+export const presentOn = (day: string, student: StudentEntry): StudentEntry => ({
+  ...student,
+  days: [...new Set([...student.days, day])],
+  ...(student.isRemoved && { isRemoved: undefined, returnCount: (student.returnCount ?? 0) + 1 }),
+})
+
+/** Grows with each removal and each return. */
+const removalStageOf = ({ returnCount = 0, isRemoved }: StudentEntry): number =>
+  2 * returnCount + (isRemoved ? 1 : 0)
+
+/** The student with the days of both entries, and the later of their removals or returns. */
+export function mergeStudent(own: StudentEntry, other: StudentEntry): StudentEntry {
+  const { isRemoved, returnCount } = removalStageOf(other) > removalStageOf(own) ? other : own
+  return { ...own, days: [...new Set([...own.days, ...other.days])], isRemoved, returnCount }
 }
 
 /** The teacher's copy of a lesson. */
@@ -58,20 +76,6 @@ export interface RulesEntry {
   readonly kind: 'rules'
   readonly id: string
   readonly rules: ClassRules
-}
-
-/** The rules that keep the scores of format 1, whose attempts are all in round 0. */
-export function migratedRules({ id, text, allowsOneAttempt }: LessonEntry): RulesEntry[] {
-  if (allowsOneAttempt === undefined) return []
-  const parsed = parseLesson(text)
-  const hidesSolutions = parsed.ok && !hasReview(parsed.lesson)
-  const rules = {
-    ...openRules,
-    allowsOneAttempt,
-    hidesSolutions,
-    countsAfterReview: !hidesSolutions,
-  }
-  return [{ kind: 'rules', id, rules }]
 }
 
 /** A result file, as the teacher's page received it. */
@@ -133,6 +137,13 @@ export function supersedes(later: ResultEntry, earlier: ResultEntry): boolean {
   return earlier.atMs < later.atMs && steps?.every((step) => proven.includes(step)) === true
 }
 
+/** Whether one of `results` supersedes a file's result, which the record then doesn't need. */
+export function isSuperseded(received: Received, results: readonly ResultEntry[]): boolean {
+  const later = results.filter(({ student, check }) => student === received.student && check?.steps)
+  const entry = later.length > 0 && resultEntryOf(received)
+  return entry && later.some((result) => supersedes(result, entry))
+}
+
 /** It has no checks, so a file can't make a result look verified. */
 export interface RecordFile {
   readonly classId: string
@@ -145,12 +156,13 @@ export interface RecordFile {
 const FORMAT = 2
 const content = text(RESULT_BYTES_MAX)
 const student = { id: identifier, name: identifier, alias: identifier, days: listOf(identifier) }
+const removal = { isRemoved: optional(boolean), returnCount: optional(count) }
 const lesson = { id: identifier, title: content, text: content, atMs: time }
 const validateFile = fields({
   kubarium: identifier,
   format: count,
   classId: identifier,
-  students: listOf(fields({ kind: oneOf('student'), ...student, isRemoved: optional(boolean) })),
+  students: listOf(fields({ kind: oneOf('student'), ...student, ...removal })),
   lessons: listOf(
     fields({ kind: oneOf('lesson'), ...lesson, allowsOneAttempt: optional(boolean) }),
   ),
@@ -163,16 +175,15 @@ const validateFile = fields({
 export const serializeRecord = (file: RecordFile): string =>
   JSON.stringify({ kubarium: 'record', format: FORMAT, ...file })
 
-/** Returns the file, or else an error for the teacher. */
-export function parseRecord(json: string): RecordFile | string {
+/** Returns the file, or else an error for the teacher. Unlike `parseRecord`, it derives no rules. */
+export function parseStoredRecord(json: string): RecordFile | string {
   const value = parseJson(json)
   if (!isPlainObject(value) || value.kubarium !== 'record') {
     return "The file isn't a whole record. Choose a file from Save record."
   }
   if (value.format !== 1 && value.format !== FORMAT)
     return 'A later version of Kubarium saved this record. Open it there.'
-  const error = validateFile(value.format === 1 ? { ...value, rules: [] } : value)
-  if (error) return `The record ${error}. Save it again.`
-  const file = value as unknown as RecordFile
-  return value.format === 1 ? { ...file, rules: file.lessons.flatMap(migratedRules) } : file
+  const file = value.format === 1 ? { ...value, rules: [] } : value
+  const error = validateFile(file)
+  return error ? `The record ${error}. Save it again.` : (file as unknown as RecordFile)
 }

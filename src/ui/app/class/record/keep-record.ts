@@ -12,6 +12,7 @@ import { notify } from '../../../session/view/ui-state'
 import { parseDestination } from '../destination'
 import { teachingStore } from '../teaching'
 import type { ClassRecord } from './class-record'
+import { presentOn } from './entries'
 import { erasureText } from './record-backup'
 import { openRecord, verifyAgain } from './verifying'
 
@@ -70,9 +71,9 @@ function addStudents(record: ClassRecord, room: Room): void {
   // Swedish dates have the form of ISO 8601, and `toISOString` would give the date in UTC.
   const today = new Date().toLocaleDateString('sv')
   const students = room.students.map(({ id, isOnline, state: { name } }) => {
-    const days = new Set(record.find('student', id)?.days)
-    if (isOnline) days.add(today)
-    return { kind: 'student', id, name, alias: aliasOf(room, id), days: [...days] } as const
+    const known = record.find('student', id) ?? { kind: 'student', id, days: [] }
+    const student = { ...known, name, alias: aliasOf(room, id) }
+    return isOnline ? presentOn(today, student) : student
   })
   const removed = room.removed.flatMap((id) => record.find('student', id) ?? [])
   void record.write([...students, ...removed.map((student) => ({ ...student, isRemoved: true }))])

@@ -4,9 +4,9 @@ import { createStore } from 'zustand/vanilla'
 import { fnv1a32 } from '../../../../std/hash'
 import { downloadText } from '../../../base/sharing/download'
 import { formatCount } from '../../../base/words'
-import { hasOtherRules, nextContent } from './backup-content'
+import { nextContentInWorker } from './backup-client'
 import type { ClassRecord } from './class-record'
-import { parseRecord, serializeRecord } from './entries'
+import { type RecordFile, type RulesEntry, serializeRecord } from './entries'
 
 /** A term's record has many megabytes, and results arrive in bursts. */
 const WRITE_INTERVAL_MS = 3000
@@ -20,17 +20,19 @@ interface Stored {
   /** The latest write or download. The page can't detect that the user canceled a download. */
   readonly saved?: { readonly atMs: number; readonly revision: number; readonly isDownload?: true }
   readonly handle?: RecordFileHandle | undefined
-  /** The latest write to `handle`. Before the first, it has only the size of the chosen file. */
-  readonly written?: { readonly revision?: number; readonly sizeBytes: number } | undefined
+  /** The latest write to `handle`. Undefined if the file then had more than the record. */
+  readonly written?: { readonly revision: number; readonly fileVersion: string } | undefined
+  /** The file's rules that this browser wrote, or that the teacher has seen when choosing it. */
+  readonly seenRules?: readonly RulesEntry[]
 }
 
-/** Why the chosen file isn't current. */
+/** Why the chosen file and the record differ. */
 export const BACKUP_PROBLEMS = {
   permission: "The browser needs your permission to keep the record's file current.",
   changed:
     "Something else changed the record's file, so it isn't kept current. Stop saving, and choose a file of this class.",
   ahead:
-    "The record's file has results or rules that the record lacks, so it isn't overwritten. In the record, press Restore from file.",
+    "The record's file has more than the record, or other rules, and keeps them. In the record, press Restore from file.",
   failed: "The record's file can't be written. It may have moved, or its disk may be full.",
 }
 
@@ -60,24 +62,21 @@ export function contentHashOf(record: ClassRecord): number {
 export const fileNameOf = ({ classId }: ClassRecord): string =>
   `kubarium-record-${classId.slice(0, 8)}-${new Date().toLocaleDateString('sv')}`
 
+const versionOf = ({ size, lastModified }: File): string => `${size} ${lastModified}`
+
 export class RecordBackup {
   readonly store = createStore<BackupState>(() => ({}))
   readonly #record: ClassRecord
   readonly #database = createDatabase('kubarium-backups', 'backups')
   readonly #windows: BroadcastChannel
+  #isScheduled = false
 
   constructor(record: ClassRecord) {
     this.#record = record
     this.#windows = new BroadcastChannel(`kubarium-backup-${record.classId}`)
     this.#windows.onmessage = ({ data }) => this.store.setState(data, true)
-    let isScheduled = false
     record.store.subscribe(({ entries, erased }, before) => {
-      if (isScheduled || (entries === before.entries && erased === before.erased)) return
-      isScheduled = true
-      setTimeout(() => {
-        isScheduled = false
-        void this.sync()
-      }, WRITE_INTERVAL_MS)
+      if (entries !== before.entries || erased !== before.erased) this.#scheduleSync()
     })
     void record.loaded.then(() => this.sync())
   }
@@ -93,8 +92,8 @@ export class RecordBackup {
   }
 
   /** Keeps this file current from now on. The caller has added `content` to the record. */
-  choose(handle: RecordFileHandle, content: Blob): Promise<void> {
-    return this.sync({ handle, written: { sizeBytes: content.size } })
+  choose(handle: RecordFileHandle, content: RecordFile): Promise<void> {
+    return this.sync({ handle, written: undefined, seenRules: content.rules })
   }
 
   stop(): Promise<void> {
@@ -127,27 +126,40 @@ export class RecordBackup {
     )
   }
 
-  async #write({ handle, written }: Stored): Promise<BackupState> {
-    // A record that couldn't be read must not empty its file.
-    if (!handle || !this.#record.store.getState().entries) return {}
+  #scheduleSync(): void {
+    if (this.#isScheduled) return
+    this.#isScheduled = true
+    setTimeout(() => {
+      this.#isScheduled = false
+      void this.sync()
+    }, WRITE_INTERVAL_MS)
+  }
+
+  async #write({ handle, written, seenRules = [] }: Stored): Promise<BackupState> {
+    const record = this.#record
+    // A record that couldn't be read has nothing to save.
+    if (!handle || !record.store.getState().entries) return {}
     if ((await handle.queryPermission({ mode: 'readwrite' })) !== 'granted')
       return { problem: 'permission' }
-    const record = this.#record
     const file = await handle.getFile()
-    // Tools that synchronize folders change a file's time, so the size decides.
-    const isOwn = file.size === written?.sizeBytes
     const revision = contentHashOf(record)
-    if (isOwn && revision === written.revision) return {}
-    const old = parseRecord(await file.text())
-    if (typeof old === 'string' || old.classId !== record.classId) return { problem: 'changed' }
-    const next = await nextContent(record, old)
-    if (!next || (!isOwn && hasOtherRules(record, old))) return { problem: 'ahead' }
-    const content = new Blob([serializeRecord(next)])
+    if (revision === written?.revision && versionOf(file) === written.fileVersion) return {}
+    const own = await record.toFile()
+    const next = await nextContentInWorker({ file, own, intact: record.intactResults(), seenRules })
+    if (!next) return { problem: 'changed' }
     // The browser replaces the file only at `close`, so a failed write leaves the previous content.
     const stream = await handle.createWritable()
-    await stream.write(content)
+    await stream.write(next.content)
+    if (versionOf(await handle.getFile()) !== versionOf(file)) {
+      // Another browser has written the file since it was read.
+      await stream.abort()
+      this.#scheduleSync()
+      return {}
+    }
     await stream.close()
-    return { saved: { atMs: Date.now(), revision }, written: { revision, sizeBytes: content.size } }
+    const outcome = { saved: { atMs: Date.now(), revision }, seenRules: next.seenRules }
+    if (next.isAhead) return { ...outcome, written: undefined, problem: 'ahead' }
+    return { ...outcome, written: { revision, fileVersion: versionOf(await handle.getFile()) } }
   }
 }
 

@@ -8,10 +8,11 @@ import { formatCount } from '../../../base/words'
 import { FileButton } from '../../../lessons/homework/file-button'
 import { BackupNote } from './backup-note'
 import { ConfirmRules } from './confirm-rules'
-import { parseRecord, type RecordFile, type RulesEntry } from './entries'
+import type { RecordFile, RulesEntry } from './entries'
 import { isPending, isRejected } from './grade'
 import { GradeTable } from './grade-table'
 import { gradesCsv } from './grades'
+import { parseRecord } from './parse-record'
 import { backupOf, fileNameOf } from './record-backup'
 import { mergeFile } from './rule-changes'
 import { RuleSwitches } from './rule-switches'
@@ -44,14 +45,14 @@ export function RecordView(props: { readonly classId: string; readonly showsName
     for (const entry of unconfirmed ?? [])
       await new Promise<void>((onAnswer) => setProposal({ ...entry, onAnswer }))
     setStatus(unconfirmed ? { text: 'Added the file to this record.' } : {})
-    return unconfirmed !== undefined
+    return unconfirmed && file
   }
   const open = async (json: string) => {
     const file = parseRecord(json)
     if (typeof file === 'string') setStatus({ text: file })
     else if (file.classId === record.classId) return merge(file)
     else setStatus({ text: OTHER_CLASS, otherClass: file })
-    return false
+    return undefined
   }
   if (!entries) return <p role="status">{error ?? 'Opening the record…'}</p>
   if (proposal) {

@@ -16,14 +16,9 @@ import {
   parseProgress,
 } from '../../../lessons/progress-format'
 import { ClassRecord } from './class-record'
-import {
-  parseRecord,
-  type RecordFile,
-  type RulesEntry,
-  resultEntryOf,
-  serializeRecord,
-} from './entries'
+import { type RecordFile, type RulesEntry, resultEntryOf, serializeRecord } from './entries'
 import { gradeOf } from './grade'
+import { parseRecord } from './parse-record'
 import { gradeChanges, mergeFile, needsConfirmation, rulesToBring } from './rule-changes'
 
 const id = 'exam'

@@ -5,6 +5,7 @@ import { jsonEqual } from '../../../../std/json-equal'
 import type { ClassRecord } from './class-record'
 import type { RecordFile, RulesEntry } from './entries'
 import { type Grade, gradeOf } from './grade'
+import { verifyAgain } from './verifying'
 
 interface GradeChange {
   readonly student: string
@@ -41,5 +42,9 @@ export async function mergeFile(
 ): Promise<readonly RulesEntry[] | undefined> {
   const unconfirmed = file.rules.filter((entry) => needsConfirmation(record, entry))
   const rules = file.rules.filter((entry) => !unconfirmed.includes(entry))
-  return (await record.merge({ ...file, rules })) ? unconfirmed : undefined
+  const addsLesson = file.lessons.some(({ id }) => !record.find('lesson', id))
+  if (!(await record.merge({ ...file, rules }))) return undefined
+  // The results that arrived before their lesson's text were rejected.
+  if (addsLesson) await verifyAgain(record)
+  return unconfirmed
 }

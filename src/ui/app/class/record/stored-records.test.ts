@@ -10,9 +10,10 @@ import { waitFor } from '../../../session/sources/wait-for'
 import progress from '../../testdata/progress-rules.json?raw'
 import format2 from '../../testdata/record-2.json?raw'
 import { ClassRecord } from './class-record'
-import { parseRecord, type RecordFile } from './entries'
+import { type RecordFile, serializeRecord } from './entries'
 import { isPending } from './grade'
 import { gradesCsv } from './grades'
+import { parseRecord } from './parse-record'
 import { gradeChanges, mergeFile } from './rule-changes'
 import { openRecord, verifyAgain } from './verifying'
 
@@ -76,6 +77,16 @@ it('keeps the scores of the record of 2caa2b19', async () => {
   const verified = await verify('released', parseRecord(saved('record.json')) as RecordFile)
   expect(withoutNotes(gradesCsv(verified))).toBe(withoutNotes(saved('record.csv')))
   expect(gradesCsv(verified)).toContain('Rules: One attempt. Solutions left out.')
+})
+
+it('verifies a rejected result again once a file adds its lesson', async () => {
+  const own = (text: string) => text.replaceAll(exam, 'own:1')
+  const file = parseRecord(own(serializeRecord(bestAttempt))) as RecordFile
+  const results = file.results.filter(({ text }) => text.includes('"points": 2')).slice(0, 1)
+  const record = await verify('late-lesson', { ...file, lessons: [], results })
+  expect(gradesCsv(record)).toContain('Open this lesson once')
+  await verify('late-lesson', { ...file, results })
+  expect(record.all('result')).toMatchObject([{ check: { score: { points: 2 } } }])
 })
 
 it("opens a record of format 2, and its student's progress", async () => {
