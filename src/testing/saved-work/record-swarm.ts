@@ -159,7 +159,8 @@ class RecordSwarm {
 
   /** Makes a change of the teacher's. New rules revoke the earlier ones. */
   async #write({ record, stored, revoked }: TeacherWindow, entry: Entry): Promise<void> {
-    await record.refresh()
+    // The page has then warned that it can't store the record.
+    if (!(await record.refresh())) return
     const before = factsOf(record.find(entry.kind, entry.id))
     if (!(await record.write([entry]))) return
     for (const fact of before.filter(isRules)) {

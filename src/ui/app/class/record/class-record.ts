@@ -48,7 +48,7 @@ interface RecordState {
 export class ClassRecord {
   readonly store = createStore<RecordState>(() => ({ erased: [] }))
   readonly classId: string
-  readonly loaded: Promise<void>
+  readonly loaded: Promise<boolean>
   readonly #database: UseStore
   readonly #windows: BroadcastChannel
   /** Reads and writes take turns, so that an older read never replaces a newer write in memory. */
@@ -99,10 +99,16 @@ export class ClassRecord {
 
   /**
    * Compares memory with the database (SW4). It reads the entries that memory lacks, stores those
-   * that the browser has erased, and updates `erased`. A failure sets `error`.
+   * that the browser has erased, and updates `erased`. Returns false, and sets `error`, if that fails.
    */
-  refresh(): Promise<void> {
-    return this.#enqueue(() => this.#refresh()).catch(() => this.#setError(STORAGE_ERROR))
+  async refresh(): Promise<boolean> {
+    try {
+      await this.#enqueue(() => this.#refresh())
+      return true
+    } catch {
+      this.#setError(STORAGE_ERROR)
+      return false
+    }
   }
 
   /** Returns false, and sets `error`, if the result isn't stored. */
@@ -169,7 +175,7 @@ export class ClassRecord {
 
   /** Adds what this record lacks. Its own names, lessons, rules and checks stay. */
   async merge(file: RecordFile): Promise<boolean> {
-    await this.refresh()
+    if (!(await this.refresh())) return false
     const isStored = await Promise.all(file.results.map(({ student, id }) => this.has(student, id)))
     const students = file.students.map((added) =>
       mergeStudent(this.find('student', added.id) ?? added, added),
