@@ -1,6 +1,7 @@
 // The open lesson in `sessionStorage`, from which a reloaded page continues it.
 import { variantOf } from '../../lessons/format/variant-number'
 import { storageKey } from '../base/saved-data'
+import { sessionItems } from '../base/session-items'
 import {
   isExamRunning,
   type LessonSource,
@@ -21,8 +22,8 @@ export interface TabLesson {
 export function writeTabLesson(open: OpenLesson | undefined): void {
   try {
     const record = open && { ...tabLessonOf(open), isExamRunning: isExamRunning(open) }
-    if (record) sessionStorage.setItem(storageKey('lesson'), JSON.stringify(record))
-    else sessionStorage.removeItem(storageKey('lesson'))
+    if (record) sessionItems.setItem(storageKey('lesson'), JSON.stringify(record))
+    else sessionItems.removeItem(storageKey('lesson'))
   } catch {
     // Storage is full or blocked, so the lesson won't continue after a reload.
   }
@@ -37,7 +38,7 @@ function tabLessonOf(open: OpenLesson): TabLesson {
 /** Undefined if the tab has no lesson, or its record is damaged. */
 export function readTabLesson(): TabLesson | undefined {
   try {
-    return parseTabLesson(JSON.parse(sessionStorage.getItem(storageKey('lesson')) ?? 'null'))
+    return parseTabLesson(JSON.parse(sessionItems.getItem(storageKey('lesson')) ?? 'null'))
   } catch {
     return undefined
   }

@@ -2,6 +2,7 @@
 
 import { attachFragmentPrefix, simulatorParameter } from '../../base/modes/attach-mode'
 import { storageKey } from '../../base/saved-data'
+import { sessionItems } from '../../base/session-items'
 import { trimLink } from '../../base/sharing/trim-link'
 
 /** The `sessionStorage` key for the token, with which this tab connects again after a reload. */
@@ -18,8 +19,8 @@ export function takeToken(): string | undefined {
     : undefined
   if (given !== undefined) history.replaceState(history.state, '', pathname)
   try {
-    if (given) sessionStorage.setItem(TOKEN_KEY, given)
-    return sessionStorage.getItem(TOKEN_KEY) ?? undefined
+    if (given) sessionItems.setItem(TOKEN_KEY, given)
+    return sessionItems.getItem(TOKEN_KEY) ?? undefined
   } catch {
     // Without storage the token lasts until the next reload.
     return given || undefined

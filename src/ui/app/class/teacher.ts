@@ -5,10 +5,12 @@ import type { Room } from '../../../class/room'
 import { TeacherClient, type TeacherView } from '../../../class/teacher-client'
 import { teacherSecret } from '../../base/modes/class-secret'
 import { storageKey } from '../../base/saved-data'
+import { sessionItems } from '../../base/session-items'
 import { openRelaySocket } from '../../join/memberships'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { perPage } from '../../session/owners/stores'
+import { openWorkOf } from '../../session/runs/open-work'
 import { keepRecord } from './record/keep-record'
 import { teachingStore } from './teaching'
 
@@ -48,6 +50,11 @@ export const teacherOf = perPage((page) => {
   if (brought) client.bring(brought.destination, brought.text)
   client.connect()
   void keepRecord(page, client)
+  openWorkOf(page).add((isErased) => {
+    const { info, room } = client.store.getState()
+    if (isErased && info) saveRoom(info.classId, room)
+    return true
+  })
   page.onClose(() => client.close())
   return client
 })
@@ -60,7 +67,7 @@ export function useTeacher<T>(select: (view: TeacherView) => T): T {
 export function exitClass(page: Page): void {
   teacherOf(page).exit()
   try {
-    for (const name of ['teacher', 'teaching'] as const) sessionStorage.removeItem(storageKey(name))
+    for (const name of ['teacher', 'teaching'] as const) sessionItems.removeItem(storageKey(name))
   } finally {
     location.reload()
   }

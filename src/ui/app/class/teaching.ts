@@ -4,6 +4,7 @@ import type { Destination, Poll } from '../../../class/state'
 import { isPlainObject } from '../../../std/plain-object'
 import { teacherSecret } from '../../base/modes/class-secret'
 import { storageKey } from '../../base/saved-data'
+import { sessionItems } from '../../base/session-items'
 import type { Votes } from '../../lessons/presenter/votes'
 import { pageStore } from '../../session/owners/stores'
 
@@ -43,7 +44,7 @@ export interface Teaching {
 /** Undefined if the tab has no record of this class. */
 function readTeaching(): Teaching | undefined {
   try {
-    const stored = parseJson(sessionStorage.getItem(storageKey('teaching')) ?? '')
+    const stored = parseJson(sessionItems.getItem(storageKey('teaching')) ?? '')
     return isPlainObject(stored) && stored.secret === teacherSecret() ? stored : undefined
   } catch {
     return undefined
@@ -54,7 +55,7 @@ function writeTeaching({ brought, ...rest }: Teaching): void {
   const fits = (brought?.text.length ?? 0) <= STORED_DESTINATION_MAX
   const record = { ...rest, brought: fits ? brought : undefined, secret: teacherSecret() }
   try {
-    sessionStorage.setItem(storageKey('teaching'), JSON.stringify(record))
+    sessionItems.setItem(storageKey('teaching'), JSON.stringify(record))
   } catch {
     // The class goes on, and only a reload would forget this.
   }

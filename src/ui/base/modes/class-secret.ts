@@ -1,11 +1,14 @@
 // The secret that makes a tab the teacher's page of `kubarium class`.
 import { teacherFragmentPrefix } from '../../../class/teacher-link'
 import { storageKey } from '../saved-data'
+import { sessionItems } from '../session-items'
 import { trimLink } from '../sharing/trim-link'
 import { studentScope } from './class-mode'
 
 /** The secret from the link, for a browser that blocks `sessionStorage`. */
 let linkedSecret: string | undefined
+/** The secret that was read last, for the seconds until an erased one is stored again. */
+let storedSecret: string | undefined
 
 /** Moves the secret from the address bar to the tab's storage. False if the URL has none. */
 export function takeTeacherSecret(): boolean {
@@ -14,7 +17,7 @@ export function takeTeacherSecret(): boolean {
   history.replaceState(history.state, '', pathname + search)
   linkedSecret = trimLink(hash).slice(teacherFragmentPrefix.length)
   try {
-    sessionStorage.setItem(storageKey('teacher'), linkedSecret)
+    sessionItems.setItem(storageKey('teacher'), linkedSecret)
   } catch {
     // After a reload, the teacher has to open the link again.
   }
@@ -25,8 +28,9 @@ export function takeTeacherSecret(): boolean {
 export function teacherSecret(): string | undefined {
   if (studentScope) return undefined
   try {
-    return linkedSecret ?? sessionStorage.getItem(storageKey('teacher')) ?? undefined
+    storedSecret = sessionItems.getItem(storageKey('teacher')) ?? storedSecret
   } catch {
-    return undefined
+    // Storage is blocked, so only a link gives the secret.
   }
+  return linkedSecret ?? storedSecret
 }

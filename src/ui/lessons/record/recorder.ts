@@ -4,6 +4,7 @@ import { specForStart } from '../../../lessons/play/start'
 import { type Draft, draftLesson, rehearse } from '../../../lessons/recording/draft'
 import { hasMarks, type Mark, markRun, presetOf } from '../../../lessons/recording/recording'
 import { storageKey } from '../../base/saved-data'
+import { sessionItems } from '../../base/session-items'
 import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'
 import { announce } from '../../session/view/announce'
@@ -44,8 +45,8 @@ function readMarks(): readonly Mark[] {
 function setMarks(page: Page, marks: readonly Mark[]): void {
   lessonRecorderStore(page).setState({ marks })
   try {
-    sessionStorage.removeItem(storageKey('recording'))
-    if (marks.length > 0) sessionStorage.setItem(storageKey('recording'), JSON.stringify(marks))
+    sessionItems.removeItem(storageKey('recording'))
+    if (marks.length > 0) sessionItems.setItem(storageKey('recording'), JSON.stringify(marks))
   } catch {
     if (marks.length > 0)
       notify(page, "The browser can't store the recording. Don't reload.", 'bad')

@@ -1,6 +1,7 @@
 // Whether this tab records a lesson. This file loads with the page, and the recorder only on use.
 import { isEmbedded } from '../../base/modes/embedded'
 import { storageKey } from '../../base/saved-data'
+import { sessionItems } from '../../base/session-items'
 import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'
 import { openDialog } from '../../session/view/ui-state'
@@ -8,7 +9,7 @@ import { openDialog } from '../../session/view/ui-state'
 /** The marks as JSON. Null if the tab has no recording, or storage is blocked. */
 export function storedMarks(): string | null {
   try {
-    return isEmbedded ? null : sessionStorage.getItem(storageKey('recording'))
+    return isEmbedded ? null : sessionItems.getItem(storageKey('recording'))
   } catch {
     return null
   }

@@ -2,6 +2,7 @@
 // fails on the network. It also marks a value as sent before the request, and sends only changes.
 
 import { storageKey } from '../../base/saved-data'
+import { sessionItems } from '../../base/session-items'
 import type { CmiValues, Lms } from './lms'
 import { probePackage } from './probe-package'
 
@@ -59,7 +60,7 @@ async function resend(lms: Lms, elements: readonly string[]): Promise<boolean> {
 
 function readConfirmed(key: string): CmiValues | undefined {
   try {
-    return JSON.parse(sessionStorage.getItem(key) ?? 'null') ?? undefined
+    return JSON.parse(sessionItems.getItem(key) ?? 'null') ?? undefined
   } catch {
     return undefined
   }
@@ -67,7 +68,7 @@ function readConfirmed(key: string): CmiValues | undefined {
 
 function writeConfirmed(key: string, values: CmiValues): void {
   try {
-    sessionStorage.setItem(key, JSON.stringify(values))
+    sessionItems.setItem(key, JSON.stringify(values))
   } catch {
     // Without storage, the page keeps no progress across a reload either.
   }

@@ -1,6 +1,7 @@
 // The work that a page has open beside its run, and stores again if the browser has lost it (SW2).
 import { get, update } from 'idb-keyval'
 import { randomUuid } from '../../base/random-uuid'
+import { sessionItems } from '../../base/session-items'
 import type { Page } from '../owners/page'
 import { pageStore, perPage } from '../owners/stores'
 import { saveProofs } from './proofs'
@@ -37,6 +38,7 @@ export async function saveOpenWork(page: Page): Promise<boolean> {
   const isErased = seen.id !== undefined && seen.id !== id
   if (isErased && seen.id) lossStore(page).setState({ lost: 'data' })
   seen.id = id
+  if (isErased) sessionItems.storeAgain()
   const outcomes = [saveProofs, ...openWorkOf(page)].map((save) => save(isErased))
   return id !== '' && (await Promise.all(outcomes)).every(Boolean)
 }

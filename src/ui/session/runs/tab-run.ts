@@ -5,6 +5,7 @@ import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../../lab/
 import { isEmbedded } from '../../base/modes/embedded'
 import { randomUuid } from '../../base/random-uuid'
 import { readSetting, storageKey, storageName } from '../../base/saved-data'
+import { sessionItems } from '../../base/session-items'
 import { storedLessonType } from '../teaching/open-lesson'
 import { lockManager } from './locks'
 import type { RunStart } from './run-start'
@@ -45,7 +46,7 @@ export const savedSpec = (): ClusterSpec => ({
  */
 export function freshRunStart(): RunStart | undefined {
   try {
-    if (sessionStorage.getItem(RUN_ID_KEY) !== null) return undefined
+    if (sessionItems.getItem(RUN_ID_KEY) !== null) return undefined
     return { spec: savedSpec(), id: randomUuid() }
   } catch {
     return undefined
@@ -71,7 +72,7 @@ async function claimFreshRun(start: RunStart): Promise<RunStart> {
 }
 
 async function resumeTabRun(spec: ClusterSpec): Promise<RunStart> {
-  const id = sessionStorage.getItem(RUN_ID_KEY)
+  const id = sessionItems.getItem(RUN_ID_KEY)
   // Lock before reading, so that the page from before the reload has finished its writes.
   const hasLock = id !== null && (await claim(id, isReload() ? RELOAD_LOCK_TIMEOUT_MS : 0))
   const start = id ? await loadRunStart(id, hasLock) : undefined
@@ -144,10 +145,10 @@ export function engineNameFor(
 ): string | undefined {
   if (id === undefined) return undefined
   try {
-    const previous = isFirstEngine ? sessionStorage.getItem(ENGINE_NAME_KEY) : null
+    const previous = isFirstEngine ? sessionItems.getItem(ENGINE_NAME_KEY) : null
     isFirstEngine = false
     const name = previous?.startsWith(id) ? previous.slice(id.length + 1) : newName
-    sessionStorage.setItem(ENGINE_NAME_KEY, `${id} ${name}`)
+    sessionItems.setItem(ENGINE_NAME_KEY, `${id} ${name}`)
     return name
   } catch {
     return undefined
@@ -183,7 +184,7 @@ export function releaseOtherRuns(id: string): void {
 /** Records the run that this tab resumes after a reload. False if `sessionStorage` is blocked. */
 export function setTabRunId(id: string): boolean {
   try {
-    sessionStorage.setItem(RUN_ID_KEY, id)
+    sessionItems.setItem(RUN_ID_KEY, id)
     return true
   } catch {
     return false

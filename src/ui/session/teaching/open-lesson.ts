@@ -4,6 +4,7 @@ import type { StepStatus } from '../../../lab/lessons/lesson-step'
 import type { Lesson, Problem, Step } from '../../../lessons/format/lesson'
 import { isEmbedded } from '../../base/modes/embedded'
 import { storageKey } from '../../base/saved-data'
+import { sessionItems } from '../../base/session-items'
 import type { Page } from '../owners/page'
 import type { Session } from '../owners/session'
 import { pageStore } from '../owners/stores'
@@ -80,7 +81,7 @@ export interface LessonState {
 /** What the browser tab showed before a reload. Undefined if it has no record, or a damaged one. */
 export function storedLessonType(): LessonState['restoring'] {
   try {
-    const stored = !isEmbedded && JSON.parse(sessionStorage.getItem(storageKey('lesson')) ?? 'null')
+    const stored = !isEmbedded && JSON.parse(sessionItems.getItem(storageKey('lesson')) ?? 'null')
     if (!stored) return undefined
     return stored.isExamRunning ? 'exam' : 'lesson'
   } catch {
