@@ -55,6 +55,10 @@ it.each(seeds)("SW1–SW4 SW6 SW8 hold for a student's work with seed %i", (seed
   play(runStudentSwarm, seed),
 )
 
+it.each([207, 397])('SW3 holds for a tab that two windows edited, with seed %i', (seed) =>
+  play(runStudentSwarm, seed),
+)
+
 const mocked = new Set<string>()
 afterEach(() => {
   for (const path of mocked) vi.doUnmock(path)

@@ -119,9 +119,9 @@ export function persistTab(page: Page, tab: Tab): boolean {
   return isPersisted
 }
 
-/** Stores the tab `id` under the key of the tab that it replaces, so that one write does both. */
-export function replaceStoredTab(page: Page, replacedId: string, id: string): void {
-  forkedStorageIds(page).set(id, storageIdOf(page, replacedId))
+/** Stores the tab `id` under the key of a tab that it replaces, so that one write does both. */
+export function replaceStoredTab(page: Page, storageId: string, id: string): void {
+  forkedStorageIds(page).set(id, storageId)
 }
 
 export function persistTabOrder(page: Page, order: readonly string[], active: string): boolean {

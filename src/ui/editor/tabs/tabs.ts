@@ -146,7 +146,7 @@ export const tabsStore = pageStore<TabsState>((set, get, page) => {
   /** The editor shows another text only under another id. */
   const replace = (existing: Tab, fresh: Tab) => {
     const { tabs, active } = get()
-    replaceStoredTab(page, existing.id, fresh.id)
+    replaceStoredTab(page, storageIdOf(page, existing.id), fresh.id)
     change({
       tabs: tabs.map((tab) => (tab === existing ? fresh : tab)),
       active: active === existing.id ? fresh.id : active,
@@ -194,8 +194,11 @@ export const tabsStore = pageStore<TabsState>((set, get, page) => {
     link: (id, { chart, app }, origin) => update(id, { chart, app, origin }),
     adopt(stored) {
       const copy = get().tabs.find(({ id }) => storageIdOf(page, id) === stored.id)
-      if (copy) replace(copy, { ...stored, id: newTabId() })
-      else add(stored)
+      // A tab that has forked from the stored one still has its id in this window.
+      const fresh = { ...stored, id: newTabId() }
+      if (copy) return replace(copy, fresh)
+      replaceStoredTab(page, stored.id, fresh.id)
+      add(fresh)
     },
     disown: (id) => update(id, { workshop: '' }),
     show: (active) => change({ active }),
