@@ -5,14 +5,13 @@ import type { ProcessEnv } from '../../sim/process'
 import type { Image } from '../../userland/images/image'
 import { hasLazyServer, serversModule } from '../../userland/images/servers-module'
 import { utilitiesModule } from '../../userland/shell/utilities-module'
-import { argvOf } from './command'
 import type { ProcessProgramFactory, ProcessService } from './component'
 import type { NativePrograms } from './container-options'
 import type { ContainerConfig, SandboxConfig } from './cri'
 import { parseImageName, repositoryOf } from './images/image-name'
 import type { RegistryContact } from './images/registry'
 import type { UserImages } from './images/user-images'
-import { argsFor, type PodProgram } from './pod-program'
+import type { PodProgram } from './pod-program'
 import type { RuntimeKind } from './runtime-kind'
 import type { ShimOptions } from './shim'
 
@@ -57,26 +56,18 @@ export function nativePrograms(
   return { processProgram, processService: processServices?.[repository], podProgram }
 }
 
-interface Launch {
+/** A container that is about to be created. */
+export interface NewContainer {
   readonly pod: SandboxConfig
   readonly config: ContainerConfig
   readonly image: Image
-}
-
-/** Whether a container's command is an add-on's own program, such as flanneld, and so no guess. */
-export function runsPodProgram(
-  options: ContainerdOptions,
-  { pod, config, image }: Launch,
-): boolean {
-  const program = !image.isStandIn && nativePrograms(options, pod, config.image)?.podProgram
-  return !!program && argsFor(program, argvOf(image, config)) !== undefined
 }
 
 /** Preloads the programs that a container is likely to run, so that its start doesn't wait (K30). */
 export function preloadPrograms(
   env: ProcessEnv,
   options: ContainerdOptions,
-  { pod, config, image }: Launch,
+  { pod, config, image }: NewContainer,
 ): void {
   if (nativePrograms(options, pod, config.image)) return
   const isPlainNginx = image.repository.endsWith('/nginx') && !config.command && !config.args

@@ -12,12 +12,7 @@ import { type ContainerDiagnosis, diagnose } from './container-diagnosis'
 import { ContainerRecords } from './container-records'
 import type { ContainerExit } from './container-state'
 import { resolveContainerUser } from './container-user'
-import {
-  type ContainerdOptions,
-  nativePrograms,
-  preloadPrograms,
-  runsPodProgram,
-} from './containerd-options'
+import { type ContainerdOptions, nativePrograms, preloadPrograms } from './containerd-options'
 import {
   type ConfigVolumeFiles,
   type ContainerConfig,
@@ -315,9 +310,7 @@ export class Containerd implements Process, Cri {
         message: '',
         imageName: this.#kind.formatImage(imageName),
         imageId: this.#kind.formatImage(manifest.id),
-        guessed: runsPodProgram(this.#options, { ...manifest, pod: sandbox.config, config })
-          ? undefined
-          : guessedPartOf(manifest.image, config, this.#options.userland),
+        guessed: guessedPartOf(this.#options, { ...manifest, pod: sandbox.config, config }),
       }
       preloadPrograms(this.#env, this.#options, { ...manifest, pod: sandbox.config, config })
       this.#records.putContainer(status)

@@ -7,7 +7,9 @@ import { type Image, isPartial } from '../../userland/images/image'
 import { defaultPath, type Executable, findExecutable } from '../../userland/shell/execute'
 import type { Computer } from '../../userland/shell/process'
 import { argvOf } from './command'
+import { type ContainerdOptions, type NewContainer, nativePrograms } from './containerd-options'
 import type { ContainerConfig, ContainerStatus } from './cri'
+import { argsFor } from './pod-program'
 import type { Userland } from './userland'
 
 export type Launch =
@@ -120,11 +122,14 @@ export function createFallback(
  * description lacks. Undefined if the image is completely described, or described by the user.
  */
 export function guessedPartOf(
-  image: Image,
-  config: ContainerConfig,
-  userland: () => Userland,
+  options: ContainerdOptions,
+  { pod, config, image }: NewContainer,
 ): ContainerStatus['guessed'] {
   if (!isPartial(image) || image.isUserDescribed) return undefined
+  // An add-on's own program, such as flanneld, is no guess, whatever else its image has.
+  const native = !image.isStandIn && nativePrograms(options, pod, config.image)?.podProgram
+  if (native && argsFor(native, argvOf(image, config))) return undefined
+  const { userland } = options
   const program = (name: string) => userland().findProgram(image, name)
   const fallback = createFallback(userland(), { image, config, computer: { program } })
   const launch = resolveInitCommand(image, config, { program, fallback })
