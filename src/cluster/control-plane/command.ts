@@ -105,6 +105,7 @@ export function withModule<T>(
 
 export function failingProcess({
   output,
+  warnings = [],
   exitCode,
   error,
   gap,
@@ -112,6 +113,7 @@ export function failingProcess({
 }: StartupFailure): ProcessFactory {
   return (env) => ({
     start: () => {
+      for (const warning of warnings) env.note('program.output', warning)
       const end = () => {
         if (gap) recordComponentGap(env, gap)
         env.note('program.output', output)

@@ -1,8 +1,8 @@
 // Creates etcd from its flags, in a static pod or as a systemd unit: etcd's `etcdmain`.
-import { loadCertificates, loadKeyPair, type OpenFile } from '../../api/pki/files'
+import { loadCertificates, type OpenFile } from '../../api/pki/files'
 import { defaultClusterToken, parseInitialCluster } from '../../control-plane/etcd/initial-cluster'
 import { type EtcdOptions, etcdServer } from '../../control-plane/etcd/server'
-import type { ClientTls, ServerTls } from '../../control-plane/etcd/tls'
+import type { ServerTls } from '../../control-plane/etcd/tls'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import type { ProcessFactory } from '../../sim/process'
 import type { FileList } from '../../userland/files/build'
@@ -14,6 +14,7 @@ import { type EtcdHost, etcdHosts } from '../addresses'
 import { listenEtcdHttp } from '../etcd-http'
 import type { WriteRecorder } from '../write-recorder'
 import { type ComponentFactory, failingProcess } from './command'
+import { loadFlaggedKeyPair } from './etcd-client-flags'
 import { openDataDirectory } from './etcd-data-directory'
 import { flagConflict } from './etcd-flag-conflicts'
 import { type Flags, parseFlags } from './flags'
@@ -113,26 +114,23 @@ function loadTls(
   const [certificateFile, keyFile, caFile] = ['cert', 'key', 'trusted-ca'].map((name) =>
     flags.text(`${prefix}${name}-file`),
   )
-  if (!certificateFile) return undefined
-  const pair = loadKeyPair(open(certificateFile), open(keyFile ?? ''))
+  const pair = loadFlaggedKeyPair(open, certificateFile, keyFile)
   if (typeof pair === 'string') return pair
+  if (!pair) return missingTlsError(flags, prefix)
   // etcd requires client certificates as soon as it has a trusted CA, even without the flag.
   const checksClients = flags.boolean(`${prefix}client-cert-auth`) || caFile
   const authorities = checksClients ? loadCertificates(open(caFile ?? '')) : undefined
   return { certificate: pair.certificate, authorities }
 }
 
-/** Loads what an API server presents to etcd and trusts, from its flags. Returns Go's error. */
-export function loadApiServerTls(flags: Flags, open: OpenFile): ClientTls | string {
-  const openFlag = (flag: string, file: string) =>
-    open(flags.text(flag) ?? `/etc/kubernetes/pki/${file}`)
-  const pair = loadKeyPair(
-    openFlag('etcd-certfile', 'apiserver-etcd-client.crt'),
-    openFlag('etcd-keyfile', 'apiserver-etcd-client.key'),
-  )
-  if (typeof pair === 'string') return pair
-  const authorities = loadCertificates(openFlag('etcd-cafile', 'etcd/ca.crt'))
-  return { certificate: pair.certificate, authorities }
+/** Returns etcd's error for a port without a certificate. Undefined unless it is to serve HTTPS. */
+function missingTlsError(flags: Flags, prefix: '' | 'peer-'): string | undefined {
+  const urls = flags.list(prefix ? 'listen-peer-urls' : 'listen-client-urls')
+  const url = urls.find((one) => one.startsWith('https://'))
+  if (url === undefined) return undefined
+  return prefix
+    ? `cannot listen on TLS for ${url.slice('https://'.length)}: KeyFile and CertFile are not presented`
+    : `TLS key/cert (--cert-file, --key-file) must be provided for client url ${url} with HTTPS scheme`
 }
 
 /** etcd as a systemd unit, which reads its settings from /etc/default/etcd at every start. */

@@ -1,3 +1,4 @@
+import { exitFatal, storageFailure } from '../../control-plane/apiserver/etcd-connection'
 import type { Micros } from '../../sim/time'
 import type { Gap } from '../../std/gap'
 import { goQuote } from '../../std/go-text'
@@ -6,6 +7,8 @@ import { goQuote } from '../../std/go-text'
 export interface StartupFailure {
   /** The last line that the failing component logs before it exits. */
   readonly output: string
+  /** The lines that it logs at once, before that. */
+  readonly warnings?: readonly string[]
   readonly exitCode: number
   /** The error, for captions and stories. */
   readonly error?: string
@@ -15,9 +18,6 @@ export interface StartupFailure {
   readonly after?: Micros
 }
 
-/** The exit code of `klog.Fatal`. */
-const exitFatal = 255
-
 /** The generic failure of a Kubernetes component whose flags were parsed successfully. */
 export const commandFailed = (error: string | Gap): StartupFailure =>
   typeof error === 'string'
@@ -26,6 +26,6 @@ export const commandFailed = (error: string | Gap): StartupFailure =>
 
 /** The failure of an API server that can't reach any etcd member. */
 export const etcdUnreachable = (reason: string): StartupFailure => ({
-  output: `F instance.go:232] Error creating leases: error creating storage factory: ${reason}`,
+  output: storageFailure(reason),
   exitCode: exitFatal,
 })

@@ -24,10 +24,9 @@ const common = 'profiling=false contention-profiling=false logging-format=text'
 /** kubeadm's flags whose effect stays when they are removed. */
 export const assumedFlags: { readonly [program: string]: string } = {
   etcd: 'listen-client-urls listen-peer-urls',
-  'kube-apiserver': `allow-privileged etcd-cafile etcd-certfile etcd-keyfile etcd-servers
-    kubelet-client-key proxy-client-key-file service-cluster-ip-range`,
-  'kube-controller-manager': `allocate-node-cidrs cluster-cidr kubeconfig
-    use-service-account-credentials`,
+  'kube-apiserver': `allow-privileged kubelet-client-key proxy-client-key-file
+    service-cluster-ip-range`,
+  'kube-controller-manager': 'allocate-node-cidrs cluster-cidr use-service-account-credentials',
 }
 
 /** Returns the given flags that have no effect, with their dashes. */

@@ -11,7 +11,7 @@ import { kubeControllerManager } from '../../control-plane/controllers/controlle
 import { type ClusterSpec, serviceNetworksOf } from '../../lab/spec/spec'
 import { LazyModule } from '../../sim/lazy-module'
 import { seconds } from '../../sim/time'
-import { masterIp } from '../addresses'
+import { apiServerOf, masterIp } from '../addresses'
 import { apiServerWithHttp } from '../api-server-http'
 import { switchedPlugins, validateAdmissionFlags } from '../control-plane/admission-flags'
 import { parseAuthorizationModes } from '../control-plane/authorization-flags'
@@ -29,15 +29,16 @@ import {
   loadClientConfig,
   loadControllerKeys,
   loadFrontProxy,
+  loadInClusterConfig,
 } from '../control-plane/credentials'
 import { parseEncryptionConfiguration } from '../control-plane/encryption-configuration'
-import { etcdComponent, etcdUnit, loadApiServerTls } from '../control-plane/etcd-component'
+import { loadEtcdClient } from '../control-plane/etcd-client-flags'
+import { etcdComponent, etcdUnit } from '../control-plane/etcd-component'
 import type { Flags } from '../control-plane/flags'
 import type { MasterComponent } from '../control-plane/images'
-import { etcdServers } from '../control-plane/manifests'
 import { schedulerComponent } from '../control-plane/scheduler-component'
 import { withHealth } from '../control-plane/secure-serving'
-import { commandFailed, etcdUnreachable } from '../control-plane/startup-failure'
+import { commandFailed } from '../control-plane/startup-failure'
 import type { Extras } from '../extras'
 import type { WriteRecorder } from '../write-recorder'
 import { minikubeGaps } from './minikube-gaps'
@@ -45,9 +46,6 @@ import { minikubeGaps } from './minikube-gaps'
 const defaultNodePortRange = '30000-32767'
 const defaultSecurePort = 6443
 const cloudManagerPort = 10_258
-const etcdPort = 2379
-/** How long an API server tries to reach etcd before it exits. */
-const storageTimeout = seconds(20)
 
 const apiServerFiles = new LazyModule(
   () => import('../control-plane/apiserver-files/configured-apiserver'),
@@ -84,7 +82,7 @@ export function masterComponents(
     'kube-apiserver': apiserver(options, master, gitVersion),
     'kube-controller-manager': withKubeconfig(
       'controller-manager.conf',
-      machineIp,
+      { spec, machineIp },
       controllerManager(options),
     ),
     'kube-scheduler': schedulerComponent({ spec, machineIp }),
@@ -92,7 +90,7 @@ export function masterComponents(
       ? {
           'cloud-controller-manager': withKubeconfig(
             'cloud-controller-manager.conf',
-            machineIp,
+            { spec, machineIp },
             cloudManager(spec),
           ),
         }
@@ -107,11 +105,17 @@ type ClientFactory = (
   open: OpenFile,
 ) => ReturnType<ComponentFactory>
 
-/** Loads the kubeconfig that `--kubeconfig` names, or else kubeadm's `file`, for a component. */
-function withKubeconfig(file: string, machineIp: string, factory: ClientFactory): ComponentFactory {
+/** Loads the kubeconfig that `--kubeconfig` names, or on a hosted master `file`, for a component. */
+function withKubeconfig(
+  file: string,
+  { spec, machineIp }: { spec: ClusterSpec; machineIp: string },
+  factory: ClientFactory,
+): ComponentFactory {
   return (flags, _read, open) => {
-    const path = flags.text('kubeconfig') ?? `/etc/kubernetes/${file}`
-    const config = loadClientConfig(path, open, machineIp)
+    const path = spec.hosted ? `/etc/kubernetes/${file}` : flags.text('kubeconfig')
+    const config = path
+      ? loadClientConfig(path, open, machineIp)
+      : loadInClusterConfig(apiServerOf(spec), open)
     return typeof config === 'string' ? commandFailed(config) : factory(flags, config, open)
   }
 }
@@ -176,20 +180,15 @@ function apiserver(
       return commandFailed(authorizationModes)
     const authentication = loadAuthenticationOptions(flags, open)
     if (typeof authentication === 'string') return commandFailed(authentication)
-    const etcdEndpoints = parseEtcdServers(flags.text('etcd-servers') ?? etcdServers(spec, master))
-    if (etcdEndpoints.length === 0) {
-      return { ...etcdUnreachable('context deadline exceeded'), after: storageTimeout }
-    }
-    const etcdTls = loadApiServerTls(flags, open)
-    if (typeof etcdTls === 'string') return etcdUnreachable(etcdTls)
+    const etcdClient = loadEtcdClient(flags, open)
+    if ('exitCode' in etcdClient) return etcdClient
     const path = flags.text('encryption-provider-config')
     const encryption = path ? parseEncryptionConfiguration(path, read(path)) : undefined
     if (typeof encryption === 'string' || (encryption && 'notice' in encryption))
       return commandFailed(encryption)
     const options: ApiServerOptions = {
       encryption,
-      etcdEndpoints,
-      etcdTls,
+      ...etcdClient,
       serviceCidr,
       nodePortRange: { first, last },
       advertiseAddress: flags.text('advertise-address') ?? masterIp(spec, master),
@@ -235,15 +234,4 @@ function validateServiceRanges(text: string): string | undefined {
   return ranges.length === 2 && first === second
     ? `${flag}[0] and ${flag}[1] must be of different IP family`
     : undefined
-}
-
-/**
- * Parses --etcd-servers into host names. Only HTTPS URLs with etcd's client port are kept, because
- * no others could connect.
- */
-function parseEtcdServers(servers: string): string[] {
-  return servers.split(',').flatMap((server) => {
-    const [, host = '', port] = /^https:\/\/([^:/]+):(\d+)\/?$/.exec(server) ?? []
-    return Number(port) === etcdPort ? [host] : []
-  })
 }

@@ -80,6 +80,7 @@ import {
   releaseOfImage,
 } from '../control-plane/images'
 import { masterFiles } from '../control-plane/installed-files'
+import { etcdServers } from '../control-plane/manifests'
 import { journalFile, nodeFiles, unjoinedFiles } from '../control-plane/node-files'
 import { installedAuthority, masterPki, openIn } from '../control-plane/pki'
 import { proxySettings } from '../control-plane/proxy-configuration'
@@ -375,6 +376,7 @@ function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[]
     new Map([
       ['authorization-mode', 'Node,RBAC'],
       ['enable-admission-plugins', 'NodeRestriction'],
+      ['etcd-servers', etcdServers(spec, master)],
       ['expander', spec.expander],
       ...hostedCredentialFlags,
     ]),

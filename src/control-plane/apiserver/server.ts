@@ -42,6 +42,7 @@ import { apiServicesPrefix } from './storage/keys'
 import { LeasePool } from './storage/lease-pool'
 import { ObjectStore } from './storage/object-store'
 import type { EncryptionRule } from './storage/transformers'
+import { connectionErrorHandler } from './etcd-connection'
 
 const bookmarkInterval: Micros = minutes(1)
 const defaultEventTtlSeconds = 3600
@@ -53,7 +54,7 @@ export interface ApiServerOptions {
   /** The machine names or addresses of the etcd members, nearest first: `--etcd-servers`. */
   readonly etcdEndpoints: readonly string[]
   /** `--etcd-certfile` and `--etcd-cafile`. Undefined for plain HTTP. */
-  readonly etcdTls?: ClientTls
+  readonly etcdTls?: ClientTls | undefined
   /** `--service-cluster-ip-range`: one CIDR, or a comma-separated CIDR for each IP family. */
   readonly serviceCidr: string
   readonly nodePortRange: PortRange
@@ -143,7 +144,10 @@ export class ApiServer implements Process {
     this.#env = env
     this.audit = options.audit
     this.#options = options
-    const etcd = new EtcdClient(env, options.etcdEndpoints, { tls: options.etcdTls })
+    const etcd = new EtcdClient(env, options.etcdEndpoints, {
+      tls: options.etcdTls,
+      onConnectionError: connectionErrorHandler(env, () => this.#cache.ready),
+    })
     const cache = new WatchCache(env, etcd)
     this.#cache = cache
     const shared = {
@@ -254,8 +258,7 @@ export class ApiServer implements Process {
   }
 
   *#runPostStartHooks(): Task<void> {
-    while (!(yield* this.#cache.waitUntilReady(seconds(30))))
-      this.#env.note('apiserver.waiting', 'etcd')
+    yield* wait(this.#cache.initialized)
     yield* createBootstrapObjects(this.#backend)
     yield* reconcileDefaultPolicy(this.#backend)
     yield* this.#masterEndpoints.start()

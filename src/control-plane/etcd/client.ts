@@ -56,7 +56,12 @@ export interface EtcdClientOptions {
   readonly timeoutMs?: number
   /** Undefined for plain HTTP. */
   readonly tls?: ClientTls | undefined
+  /** Called for each request that can't connect to the member at `address`. */
+  readonly onConnectionError?: ((address: string, error: ConnectionError) => void) | undefined
 }
+
+/** Why a client can't connect. For a failed handshake, it has gRPC's description. */
+export type ConnectionError = 'refused' | 'no route' | { readonly handshake: string }
 
 /**
  * A watch's callbacks. They are called in this order: `onCreated`, then any number of `onEvents`
@@ -98,6 +103,7 @@ export class EtcdClient {
   readonly #hosts: readonly string[]
   readonly #tls: ClientTls | undefined
   readonly #timeout: Micros
+  readonly #onConnectionError: EtcdClientOptions['onConnectionError']
   #current = 0
   #barrier: Future<EtcdResult<number>> | undefined
   #nextBarrier: Future<EtcdResult<number>> | undefined
@@ -107,6 +113,7 @@ export class EtcdClient {
     this.#endpoints = endpoints.map((e) => (e.includes(':') ? e : `${e}:${clientPort}`))
     this.#hosts = this.#endpoints.map((endpoint) => endpoint.replace(/:\d+$/, ''))
     this.#tls = options.tls
+    this.#onConnectionError = options.onConnectionError
     this.#timeout = millis(options.timeoutMs ?? 8_000)
   }
 
@@ -264,9 +271,13 @@ export class EtcdClient {
       const result = (yield call) as CallResult
       if (result.ok) {
         const response = result.value as EtcdResult<EtcdResponses[R['type']]>
-        const isRefused =
-          !response.ok && (response.error === 'handshake' || response.error === 'learner')
+        if (response.ok) return response
+        if (response.error === 'handshake')
+          this.#onConnectionError?.(to, { handshake: response.message })
+        const isRefused = response.error === 'handshake' || response.error === 'learner'
         if (!isRefused || attempt >= this.#endpoints.length) return response
+      } else if (result.error === 'refused' || result.error === 'no route') {
+        this.#onConnectionError?.(to, result.error)
       }
       this.#nextEndpoint()
       if (result.ok) continue

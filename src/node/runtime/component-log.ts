@@ -16,11 +16,6 @@ const info = (source: string, text: string): Entry => ({ severity: 'I', source, 
 const entries: { readonly [kind: string]: (detail: string) => Entry } = {
   'program.version': (version) => info('server.go:147', `"Starting" version="${version}"`),
   'apiserver.ready': () => info('secure_serving.go:211', 'Serving securely on [::]:6443'),
-  'apiserver.waiting': () => ({
-    severity: 'W',
-    source: 'logging.go:55',
-    text: '[core] grpc: addrConn.createTransport failed to connect to {Addr: "127.0.0.1:2379"}',
-  }),
   'lease.acquired': (name) =>
     info('leaderelection.go:271', `"Successfully acquired lease" lock="kube-system/${name}"`),
   'lease.lost': (name) => ({
