@@ -1,7 +1,7 @@
 import type { RegistryState } from '../../../lab/commands/registries'
 import type { Micros } from '../../../sim/time'
 import { baseLayerBytes } from '../../../userland/images/bases/layers'
-import { findReleaseImage } from '../../../userland/images/families/release'
+import { findReleaseImage, isMalformedRelease } from '../../../userland/images/families/release'
 import type { Image } from '../../../userland/images/image'
 import type { Userland } from '../userland'
 import { digestOf, fullImageName, type ImageName, repositoryOf } from './image-name'
@@ -51,6 +51,7 @@ export function resolveImage(name: ImageName, userland: () => Userland): ImageRe
   const bare = host.replace(/:\d+$/, '')
   if (!registryExists(bare)) return unreachable(name, `dial tcp: lookup ${bare}: no such host`)
   const repository = repositoryOf(name)
+  if (isMalformedRelease(repository, name.tag)) return missingImage(name, 'tag')
   const release = findReleaseImage(repository, name.tag)
   if (release) return { ok: true, manifest: manifestOf(name, release) }
   const found = userland().findImage(repository, name.tag)

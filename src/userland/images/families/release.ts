@@ -98,6 +98,19 @@ export const releaseImages = [
   catalogueEntry('coredns/coredns', 23.6, () => coreDns),
 ]
 
+/** The tags that the registry has for these images. There is no `latest`. */
+const releaseTags = [
+  [
+    /^registry\.k8s\.io\/kube-(apiserver|controller-manager|scheduler|proxy)$/,
+    /^v1\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?$/,
+  ],
+  [/^registry\.k8s\.io\/etcd$/, /^v?\d\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?(-\d+)?$/],
+] as const
+
+/** Whether a tag of a control plane component can't be that of a release. */
+export const isMalformedRelease = (repository: string, tag: string): boolean =>
+  tag !== '' && releaseTags.some(([name, shape]) => name.test(repository) && !shape.test(tag))
+
 /**
  * Looks up the image of a cluster component without building the whole image catalogue. Undefined
  * for any other image.
