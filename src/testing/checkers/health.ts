@@ -6,6 +6,7 @@ import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2
 import type { Job } from '../../api/generated/batch-v1'
 import type { Node, PersistentVolumeClaim, Pod, Service } from '../../api/generated/core-v1'
 import type { Ingress } from '../../api/generated/networking-v1'
+import type { StorageClass } from '../../api/generated/storage-v1'
 import { hasCondition, isReady } from '../../api/machinery/conditions'
 import { serviceSelects } from '../../api/machinery/service-selector'
 import { controllerOf, type KubeObject, keyOf, resourcePath, splitKey } from '../../api/object'
@@ -102,6 +103,17 @@ export class HealthCheck {
     this.#pods = groupBy(active, (pod) => this.#workloadOf(pod))
   }
 
+  /** A claim that waits for its first consumer needs no volume until a pod uses it. */
+  #claim(claim: PersistentVolumeClaim | undefined): Health {
+    const storageClass = this.get<StorageClass>(`storageclass/${claim?.spec.storageClassName}`)
+    const pods = [...this.#objects.values()].filter(({ kind }) => kind === 'Pod') as Pod[]
+    const isUsed = pods.some(({ spec }) =>
+      spec.volumes?.some((one) => one.persistentVolumeClaim?.claimName === claim?.metadata.name),
+    )
+    const isNeeded = isUsed || storageClass?.volumeBindingMode !== 'WaitForFirstConsumer'
+    return failsIf(isNeeded && claim?.status?.phase !== 'Bound', 'not bound')
+  }
+
   /** Undefined if there is no such object. */
   get<T extends KubeObject>(id: string): T | undefined {
     return this.#objects.get(id) as T | undefined
@@ -165,7 +177,7 @@ export class HealthCheck {
       case 'port-forward':
         return failsIf(typeof this.#c.state.browser?.loads.at(-1)?.status === 'string', 'no page')
       case 'claim':
-        return failsIf(this.get<PersistentVolumeClaim>(id)?.status?.phase !== 'Bound', 'not bound')
+        return this.#claim(this.get<PersistentVolumeClaim>(id))
       case 'autoscaler': {
         const holds = (type: string) => hasCondition(this.get<HorizontalPodAutoscaler>(id), type)
         return failsIf(!holds('AbleToScale') || !holds('ScalingActive'), "it can't scale")
