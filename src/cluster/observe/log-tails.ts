@@ -23,12 +23,17 @@ export function containerLogTail(
   const run = runs.findLast((one) => one.config.name === name && one.state === state)
   const shim = programOf<Shim>(machine, shimName)
   if (!run || !shim || run.guessed === 'program') return undefined
-  const isAsleep = state === 'running' && !shim.container(run.id)?.loadedProcesses[0]
+  const container = shim.container(run.id)
+  const isAsleep = state === 'running' && !container?.component && !container?.loadedProcesses[0]
   return isAsleep ? undefined : shim.logs.tail(run.id, 0)
 }
 
 /** Returns the last lines of a systemd unit's latest run, or else of a system pod's container. */
-export function processLogTail(machine: Machine, name: string): string | undefined {
+export function processLogTail(
+  machine: Machine,
+  name: string,
+  state: ContainerRun['state'],
+): string | undefined {
   const systemd = machine.find(systemdName) as Systemd | undefined
   const unit = systemd?.units().find((one) => one.name === name)
   if (systemd && unit) {
@@ -40,6 +45,6 @@ export function processLogTail(machine: Machine, name: string): string | undefin
   }
   return runtimeOf(machine)
     ?.podUids()
-    .map((podUid) => containerLogTail(machine, { podUid, name, state: 'exited' }))
+    .map((podUid) => containerLogTail(machine, { podUid, name, state }))
     .findLast(Boolean)
 }

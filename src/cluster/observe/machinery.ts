@@ -21,6 +21,7 @@ import { peekSysctl } from '../../userland/linux/kernel'
 import { forwardingSysctls } from '../../userland/linux/sysctls'
 import type { LocalPorts } from '../../userland/net/local-ports'
 import { masterNames } from '../addresses'
+import { masterComponentNames } from '../control-plane/images'
 import { type RequestObserver, serviceRulesOf } from '../traffic/request-observer'
 import { lacksRoute, reachesProvider } from './cloud-routes'
 import { runtimeOf } from './inspection'
@@ -28,6 +29,7 @@ import { localImageAdvice } from './local-image-advice'
 import { containerLogTail, processLogTail } from './log-tails'
 import { leaderInspectors, programOf } from './programs'
 import { setupFacts } from './setup-facts'
+import { staticPodFacts } from './static-pod-facts'
 
 export interface MachinerySources {
   readonly sim: Simulation
@@ -53,6 +55,7 @@ const disturbances = new Set([
 ])
 /** Every component has retried by then. */
 const disturbanceAgeMax = minutes(6)
+const staticPodNames: readonly string[] = masterComponentNames(false)
 /** The exit codes of SIGKILL and SIGTERM. */
 const signalCodes = [137, 143]
 
@@ -86,6 +89,10 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
     storageDriver: spec.storage ? storageDriverOf(spec).name : undefined,
     disturbedAt: () => (disturbedAt ??= latestDisturbance(sim)),
     process: (machine, name) => processFacts(sim.machine(machine), name),
+    staticPod(id, name) {
+      const machine = staticPodNames.includes(name) && sim.machine(id)
+      return machine ? staticPodFacts(machine, name) : undefined
+    },
     hasExpiredCertificate(master) {
       const server = programOf<Partial<ApiServer>>(sim.machine(master), 'kube-apiserver')
       const { notAfter = Number.POSITIVE_INFINITY } =
@@ -205,11 +212,12 @@ function processFacts(machine: Machine | undefined, name: string): ProcessFacts 
   const code = process.exited.value ?? 0
   const hasFailed = code !== 0 && !signalCodes.includes(code)
   const willRestart = status !== 'running' && isRestartPending(machine, process.name)
-  const kubelet = status === 'running' ? undefined : programOf<Kubelet>(machine, 'kubelet')
-  const { node, pods } = (kubelet?.inspect() ?? {}) as { node?: string; pods?: string[] }
-  const lacksStaticPod = pods?.includes(`kube-system/${name}-${node}`) === false
-  const logTail = () => (hasFailed ? processLogTail(machine, process.name) : undefined)
-  return { isRunning, startedAt, endedAt, hasFailed, willRestart, lacksStaticPod, logTail }
+  const isConnecting = status === 'running' && !isRunning
+  const logTail = () =>
+    hasFailed || isConnecting
+      ? processLogTail(machine, process.name, hasFailed ? 'exited' : 'running')
+      : undefined
+  return { isRunning, startedAt, endedAt, hasFailed, willRestart, logTail }
 }
 
 /** A process belongs to a systemd unit, or else to a pod in kube-system. */

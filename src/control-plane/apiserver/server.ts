@@ -27,6 +27,7 @@ import { WatchCache } from './cache/watch-cache'
 import type { Watcher } from './cache/watcher'
 import { type CompactionState, runCompactor } from './compactor'
 import type { CustomResources } from './custom-resources/custom-resources'
+import { connectionErrorHandler } from './etcd-connection'
 import type { Backend, FrontProxy } from './handlers/backend'
 import { defaultPodsMax } from './handlers/pod-limit'
 import { HealthHandler, type ServerPhase } from './health'
@@ -42,7 +43,6 @@ import { apiServicesPrefix } from './storage/keys'
 import { LeasePool } from './storage/lease-pool'
 import { ObjectStore } from './storage/object-store'
 import type { EncryptionRule } from './storage/transformers'
-import { connectionErrorHandler } from './etcd-connection'
 
 const bookmarkInterval: Micros = minutes(1)
 const defaultEventTtlSeconds = 3600

@@ -2,12 +2,14 @@
 
 import type { Cause } from '../../lab/diagnosis/causes'
 import type { Source, Verdict } from '../../lab/diagnosis/diagnosis'
+import type { ProcessDown } from '../../lab/diagnosis/process-faults'
 import { apiEndpointOf } from '../../lab/machine-roles'
 import { isCutBetween, type Quorum, quorumOf, voters } from '../../lab/quorum'
 import type { MachineRole } from '../../lab/state'
 import { seconds } from '../../sim/time'
 import type { DiagnosisContext } from './context'
-import type { Machinery, ProcessFacts } from './facts'
+import type { Machinery } from './facts'
+import { probeVerdict, processVerdict } from './process-faults'
 import { outlookOf, willHavePower } from './processes'
 import { slowInControlPlane, slowSource, tooSlowVerdict, unlessTooSlow } from './slow-machines'
 import { inherit, machineSource, ok, remark, stuck, waiting, worst } from './verdict'
@@ -134,10 +136,41 @@ function etcdVerdict(
   const stopped = on.filter((id) => outlookOf(context, id, 'etcd') === 'down')
   const starting = on.filter((id) => !stopped.includes(id))
   const noun = context.machine(hosts[0] ?? '')?.role === 'etcd' ? 'etcd machine' : 'master'
-  const cause: Cause = { type: 'noQuorum', members, votes: alive, noun, off, starting, stopped }
+  const cause = { type: 'noQuorum', members, votes: alive, noun, off, starting, stopped } as const
   if (willHaveQuorum) return waiting(cause, 'quorum')
+  const origin = originAmong(stopped.map((id) => processVerdict(context, id, ['etcd'])))
   const [machine] = [...off, ...stopped]
-  return stuck(cause, machine ? machineSource(machine) : cutLink(context, hosts, hosts))
+  const source = machine ? machineSource(machine) : cutLink(context, hosts, hosts)
+  return withOrigin(stuck(cause, source), origin)
+}
+
+/** Returns the first process that is stuck for a known reason. Undefined if there is none. */
+function originAmong(verdicts: readonly (Verdict | undefined)[]): ProcessDown | undefined {
+  for (const { cause } of verdicts.flatMap((verdict) => verdict ?? [])) {
+    if (cause?.type !== 'processDown' || !cause.fault) continue
+    const { type: _, ...origin } = cause
+    return origin
+  }
+  return undefined
+}
+
+/** Adds to a verdict of the control plane the process with which its trouble begins, if any. */
+function withOrigin(verdict: Verdict, origin: ProcessDown | undefined): Verdict {
+  if (!origin) return verdict
+  return stuck(
+    { ...verdict.cause, origin } as Cause,
+    machineSource(origin.machine),
+    verdict.message,
+  )
+}
+
+/** Undefined unless every API server runs, but not where its probes and clients expect it. */
+function misplacedServer(
+  context: DiagnosisContext,
+  masters: readonly string[],
+): ProcessDown | undefined {
+  const verdicts = masters.map((id) => probeVerdict(context, id, ['kube-apiserver']))
+  return verdicts.every(Boolean) ? originAmong(verdicts) : undefined
 }
 
 /** Returns which of the user's pods stop with the masters. Undefined if the masters are tainted. */
@@ -149,7 +182,11 @@ function podsStoppedWithMasters({ state }: Machinery) {
 }
 
 function serverVerdict(context: DiagnosisContext, masters: readonly string[]): Verdict | undefined {
-  if (masters.length === 0) return stuck({ type: 'noApiServer', isStarting: false })
+  if (masters.length === 0) {
+    const all = idsOf(context.machinery as Machinery, 'master')
+    const origin = originAmong(all.map((id) => processVerdict(context, id, ['kube-apiserver'])))
+    return withOrigin(stuck({ type: 'noApiServer', isStarting: false }), origin)
+  }
   if (masters.every((id) => context.machinery?.hasExpiredCertificate(id))) {
     return stuck({ type: 'certificateExpired' }, machineSource(masters[0] as string))
   }
@@ -186,23 +223,36 @@ function leaderVerdict(
   const absent = missing.filter((name) => hostsOf(name).length === 0)
   if (absent.length > 0) {
     const source = masters.length === 1 ? machineSource(masters[0] as string) : undefined
-    return stuck({ type: 'noLeader', roles: absent.map((name) => roles[name]) }, source)
+    const verdict = stuck({ type: 'noLeader', roles: absent.map((name) => roles[name]) }, source)
+    return withOrigin(
+      verdict,
+      originAmong(masters.map((id) => processVerdict(context, id, absent))),
+    )
   }
   if (missing.length === 0) return undefined
   const hasStandby = idsOf(context.machinery as Machinery, 'master').length > 1
   const cause = { type: 'takeover', roles: missing.map((name) => roles[name]), hasStandby } as const
   const ends = missing.map((name) => context.deadline('leaseExpiry', name) ?? Number.NaN)
   const until = Math.max(...ends) || undefined
-  const machinery = context.machinery as Machinery
-  const starts = masters.flatMap((id) => missing.map((name) => machinery.process(id, name)))
-  const isLate = (process: ProcessFacts | undefined) =>
-    process?.isRunning &&
-    context.now > Math.max(process.startedAt, machinery.disturbedAt()) + 2 * reconnectTime
-  if (until === undefined && starts.every(isLate))
-    return stuck({ type: 'noLease', roles: cause.roles })
+  if (until === undefined) {
+    // No candidate has read its Lease.
+    const origin = misplacedServer(context, masters)
+    const isLate = masters.every((id) => missing.every((name) => hasLongTried(context, id, name)))
+    if (origin || isLate) return withOrigin(stuck({ type: 'noLease', roles: cause.roles }), origin)
+  }
   // Candidates poll the Lease, so one of them takes it a few seconds after it has expired.
   const hasExpired = until !== undefined && until <= context.now
   return hasExpired ? waiting(cause, 'election') : waiting(cause, 'leaseExpiry', until)
+}
+
+/** Whether a candidate has had the time to get a Lease. It needs the API server on its own master. */
+function hasLongTried(context: DiagnosisContext, master: string, name: string): boolean {
+  const machinery = context.machinery as Machinery
+  return [name, 'kube-apiserver'].every((one) => {
+    const { isRunning, startedAt = 0 } = machinery.process(master, one) ?? {}
+    const since = Math.max(startedAt, machinery.disturbedAt())
+    return isRunning && context.now > since + 2 * reconnectTime
+  })
 }
 
 /** Checks the user's own way to the API, which also fails for reasons that no machine shows. */
@@ -213,7 +263,8 @@ function clientVerdict(context: DiagnosisContext, machinery: Machinery): Verdict
   const master = endpoint?.role === 'master' ? { master: endpoint.id } : {}
   if (link) return stuck({ type: 'clientCutOff', ...master }, link)
   if (api?.state !== 'silent') return undefined
-  return context.now < Math.max(api.since, machinery.disturbedAt()) + reconnectTime
-    ? waiting({ type: 'apiSilent' }, 'boot')
-    : stuck({ type: 'apiSilent', message: api.message }, undefined, api.message)
+  if (context.now < Math.max(api.since, machinery.disturbedAt()) + reconnectTime)
+    return waiting({ type: 'apiSilent' }, 'boot')
+  const verdict = stuck({ type: 'apiSilent', message: api.message }, undefined, api.message)
+  return withOrigin(verdict, misplacedServer(context, idsOf(machinery, 'master')))
 }

@@ -4,7 +4,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import type { RequestQueue } from '../../api/kubelet-stats'
 import type { ServerCall } from '../../lab/calls/call'
-import type { UnitBlock } from '../../lab/diagnosis/machine-causes'
+import type { ProcessFault, UnitBlock } from '../../lab/diagnosis/process-faults'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import type { LabState } from '../../lab/state'
 import type { RequestCount } from '../../lab/traffic/requests'
@@ -34,10 +34,18 @@ export interface ProcessFacts {
   readonly hasFailed: boolean
   /** Whether systemd or the kubelet is going to start it again. */
   readonly willRestart: boolean
-  /** Whether it has exited, and the machine's running kubelet has no static pod for it. */
-  readonly lacksStaticPod: boolean
-  /** Its last log lines. Undefined unless it has failed. */
+  /** Its last log lines. Undefined unless it has failed, or is an API server that doesn't serve. */
   logTail(): string | undefined
+}
+
+/** What a master's kubelet knows about the static pod of a component. */
+export interface StaticPodFacts {
+  /** Why the kubelet starts no container for it. Undefined if nothing prevents that. */
+  readonly obstacle?: ProcessFault | undefined
+  /** Whether its manifest is so new that no container of it has started yet. */
+  readonly isNew?: boolean
+  /** The kubelet's message. Undefined unless a startup or liveness probe is failing. */
+  readonly probeFailure?: string | undefined
 }
 
 /** The latest run of a container. */
@@ -94,6 +102,8 @@ export interface Machinery {
   disturbedAt(): Micros
   /** `runtime` stands for the container runtime. Undefined if the process hasn't run. */
   process(machine: string, name: string): ProcessFacts | undefined
+  /** Undefined unless the process belongs in a static pod, and the kubelet and the runtime run. */
+  staticPod(machine: string, process: string): StaticPodFacts | undefined
   /** Undefined unless the process has a systemd unit that doesn't start at boot. */
   blockedUnit(machine: string, process: string): UnitBlock | undefined
   /** The `host:port` that a running kubelet calls, and the machine with that host, if any. */

@@ -21,10 +21,22 @@ export function lastErrorIn(log = ''): string | undefined {
   const lines = log.split('\n').filter((one) => /\w/.test(one))
   const messages = lines.filter((one) => !errorTrailer.test(one))
   const line = messages.findLast((one) => errorWords.test(one)) ?? messages.at(-1) ?? lines.at(-1)
-  // klog's header has the time, which would change the cause with every restart.
-  return (
-    line && shortenLine(line.replace(/^[IWEF]\d{4} .*?\] (?:"command failed" err="(.*)"$)?/, '$1'))
-  )
+  return line && shortenLine(withoutHeader(line))
+}
+
+/** The headers of klog and of etcd have the time, which would change a cause with every restart. */
+function withoutHeader(line: string): string {
+  const text = line
+    .replace(/^[IWEF]\d{4} .*?\] (?:"command failed" err="(.*)"$)?/, '$1')
+    .replace(/^\{"level":"fatal","ts":.*"msg":"(.*?)","error":"(.*)"\}$/, '$1: $2')
+  return text === line ? line : text.replaceAll('\\"', '"')
+}
+
+/** Returns gRPC's latest warning in an API server's log. Undefined unless the log ends with such. */
+export function etcdErrorIn(log = ''): { address: string; logLine: string } | undefined {
+  const last = log.split('\n').findLast((line) => line && !line.includes('Error creating leases'))
+  const [, address, error] = /\{Addr: "(.*?)".* desc = "(.*)"$/.exec(last ?? '') ?? []
+  return address && error ? { address, logLine: shortenLine(error) } : undefined
 }
 
 /** Quotes the latest run of a container that has ended. Undefined if it logged nothing. */

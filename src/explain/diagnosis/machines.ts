@@ -13,9 +13,9 @@ import { seconds } from '../../sim/time'
 import { cloudRouteVerdict } from './cloud-routes'
 import type { DiagnosisContext } from './context'
 import { controlPlaneOf, cutLink } from './control-plane'
-import { lastErrorIn } from './log-lines'
 import { kubeletServerVerdict, mappingRemark } from './node-setup'
 import { networkAgentVerdict, podNetworkVerdict } from './pod-network'
+import { probeVerdict, processVerdict } from './process-faults'
 import { outlookOf, willHavePower } from './processes'
 import { slowAmong, slowInControlPlane, slowMachineRemark, slowSource } from './slow-machines'
 import { fieldSource, machineSource, ok, stuck, waiting, worst } from './verdict'
@@ -23,22 +23,21 @@ import { fieldSource, machineSource, ok, stuck, waiting, worst } from './verdict
 /** A kubelet that can reach the API has a Ready Node this long after its start or a repair. */
 const joinTime = seconds(90)
 
-const processTitles: { readonly [process: string]: string } = {
-  runtime: 'the container runtime',
-  kubelet: 'the kubelet',
-  etcd: 'etcd',
-  'kube-apiserver': 'the API server',
-  'kube-controller-manager': 'the controller manager',
-  'kube-scheduler': 'the scheduler',
-  'kube-proxy': 'kube-proxy',
-  'load-balancer': 'the load balancer',
-}
-
 export function machineVerdict(context: DiagnosisContext, id: string): Verdict {
+  const { cause } = controlPlaneOf(context).verdict
+  const origin = cause && 'origin' in cause ? cause.origin : undefined
+  // The control plane's entry already has this cause, so a result states it only once.
+  if (origin?.machine === id) {
+    return { ...stuck({ type: 'processDown', ...origin }, machineSource(id)), via: 'control-plane' }
+  }
   const machine = context.machine(id)
   const isNode = !machine || machine.role === 'worker' || hasKubelet(context, machine)
   const own = isNode ? nodeTrouble(context, id) : powerVerdict(context, machine)
   if (own?.cause?.type === 'noPodNetwork') return networkAgentVerdict(context, id) ?? own
+  // A Node is NotReady, too, if its API server listens on another port.
+  const isExplained = own && own.cause?.type !== 'notReady' && own.cause?.type !== 'joining'
+  const probe = !isExplained && probeVerdict(context, id)
+  if (probe) return probe
   if (own && (machine?.power !== 'on' || own.state === 'stuck')) return own
   const others = machine
     ? [
@@ -101,33 +100,6 @@ function powerVerdict(context: DiagnosisContext, { id, power }: MachineState): V
   }
   const cause: Cause = { type: 'off', machine: id, isNodeReady: isReady(context.node(id)) }
   return willHavePower(context, id) ? { ...waiting(cause, 'boot'), source } : stuck(cause, source)
-}
-
-/** Names the first process that doesn't run. `names` are in the order of their dependencies. */
-function processVerdict(
-  context: DiagnosisContext,
-  machine: string,
-  names: readonly string[],
-): Verdict | undefined {
-  const name = names.find((one) => outlookOf(context, machine, one) !== 'running')
-  if (name === undefined) return undefined
-  const isReturning = outlookOf(context, machine, name) === 'returning'
-  const process = context.machinery?.process(machine, name)
-  // An API server fails its probes while its etcd member, or etcd's leader, is too slow.
-  const slow = name === 'kube-apiserver' && !process?.lacksStaticPod && slowInControlPlane(context)
-  if (slow && !isReturning)
-    return stuck({ type: 'slowApiServer', machine, ...slow }, slowSource(slow))
-  const logLine = isReturning ? undefined : lastErrorIn(process?.logTail())
-  const cause: Cause = {
-    type: 'processDown',
-    machine,
-    process: processTitles[name]!,
-    isReturning,
-    logLine,
-    block: context.machinery?.blockedUnit(machine, name),
-  }
-  const source = machineSource(machine)
-  return isReturning ? { ...waiting(cause, 'boot'), source } : stuck(cause, source)
 }
 
 /** Returns why a machine's kubelet and kube-proxy can't reach the API. Undefined if they can. */

@@ -2,6 +2,7 @@
 
 import { seconds } from '../../sim/time'
 import type { DiagnosisContext } from './context'
+import { etcdErrorIn } from './log-lines'
 
 export type Outlook = 'running' | 'returning' | 'down'
 
@@ -31,21 +32,30 @@ export function outlookOf(context: DiagnosisContext, id: string, name: string): 
   const process = machinery.process(id, name)
   if (process?.isRunning) return 'running'
   if (machinery.blockedUnit(id, name)) return 'down'
-  if (!process) return now < machine.since + bootTime && !machine.isReset ? 'returning' : 'down'
+  const staticPod = machinery.staticPod(id, name)
+  const isBooting = now < machine.since + bootTime && !machine.isReset
+  // kubeadm writes the manifests of a new master only after its boot.
+  if (staticPod?.obstacle && (process || !isBooting)) return 'down'
+  if (staticPod?.isNew) return 'returning'
+  if (!process) return isBooting ? 'returning' : 'down'
   const { startedAt, endedAt, hasFailed, willRestart } = process
   const settledAt = () => Math.max(machine.since, machinery.disturbedAt()) + settleTime
+  const etcdStartedAt = machinery.process(id, 'etcd')?.startedAt ?? Number.NEGATIVE_INFINITY
+  const hasEtcdError = name === 'kube-apiserver' && etcdErrorIn(process.logTail()) !== undefined
   // An API server that is still connecting to etcd.
   if (endedAt === undefined) {
-    return now < Math.max(startedAt + restartTime, settledAt()) ? 'returning' : 'down'
+    const isStarting = now < startedAt + restartTime && !hasEtcdError
+    const isSettling = now < Math.max(settledAt(), etcdStartedAt + settleTime)
+    return isStarting || isSettling ? 'returning' : 'down'
   }
-  const isRefused = name !== 'kubelet' && endedAt < startedAt + refusalTime
+  const isRefused = hasEtcdError
+    ? etcdStartedAt < startedAt
+    : name !== 'kubelet' && endedAt < startedAt + refusalTime
   const failsToStart =
     hasFailed && (isRefused || (endedAt < startedAt + startupTime && startedAt > settledAt()))
   const isInPod = name !== 'kubelet' && name !== 'runtime'
   const isRemoved =
-    name === 'kube-proxy'
-      ? !context.objects.get('DaemonSet', 'kube-system/kube-proxy')
-      : process.lacksStaticPod
+    name === 'kube-proxy' && !context.objects.get('DaemonSet', 'kube-system/kube-proxy')
   const isDue = willRestart || (isInPod && !isRemoved && now < endedAt + restartTime)
   return !failsToStart && isDue ? 'returning' : 'down'
 }

@@ -2,11 +2,18 @@
 
 import { capitalize, formatCount, formatList, pluralize } from '../explanations/words'
 import { row, type Table, waitingFor } from './cause-row'
+import { faultOnMachineText, type ProcessDown, processDownText } from './process-faults'
 import { type Names, names, quote } from './wording'
 
 const be = (all: Names) => pluralize(all.length, 'is')
 
-type QuorumFigures = {
+/** `origin` is the process with which the trouble begins. Undefined if none is known to be broken. */
+type Begun = { readonly origin?: ProcessDown | undefined }
+
+const originText = (origin: ProcessDown | undefined) =>
+  origin ? ` ${processDownText(origin)}` : ''
+
+type QuorumFigures = Begun & {
   readonly members: number
   readonly votes: number
   /** `master` or `etcd machine`. */
@@ -17,7 +24,10 @@ type QuorumFigures = {
   readonly stopped: Names
 }
 
-function noQuorumText({ members, votes, noun, off, starting, stopped }: QuorumFigures): string {
+function noQuorumText(figures: QuorumFigures): string {
+  const { members, votes, noun, off, starting, stopped, origin } = figures
+  if (origin && members === 1)
+    return `${processDownText(origin)} Without it, nothing can be changed.`
   const needed = Math.floor(members / 2) + 1
   const reasons = [
     off.length > 0 && `${off.length} of ${formatCount(members, noun)} ${be(off)} off`,
@@ -28,7 +38,7 @@ function noQuorumText({ members, votes, noun, off, starting, stopped }: QuorumFi
   ].filter((reason) => reason !== false)
   const reason = formatList(reasons.map((text, i) => (i > 0 ? text.replace(/^No/, 'no') : text)))
   if (members === 1) return `${reason}, so nothing can be changed.`
-  return `${reason}, so etcd has no quorum (${votes} left, ${needed} needed) and nothing can be changed.`
+  return `${reason}, so etcd has no quorum (${votes} left, ${needed} needed) and nothing can be changed.${faultOnMachineText(origin)}`
 }
 
 export const controlPlaneCauses = {
@@ -83,17 +93,19 @@ export const controlPlaneCauses = {
     isOutage: true,
   }),
   noApiServer: row({
-    words: ({ isStarting }: { isStarting: boolean }) => [
+    words: ({ isStarting, origin }: Begun & { isStarting: boolean }) => [
       'no API server',
-      isStarting ? 'No API server is ready yet.' : 'No API server is running with access to etcd.',
+      origin
+        ? `${processDownText(origin)} Without an API server, nothing can be changed.`
+        : `No API server is ${isStarting ? 'ready yet' : 'running with access to etcd'}.`,
     ],
     followsSlowness: true,
   }),
   apiSilent: row({
-    words: ({ message }: { message?: string | undefined }) => [
+    words: ({ message, origin }: Begun & { message?: string | undefined }) => [
       'API unreachable',
       message
-        ? `The API fails with ${quote(message)}.`
+        ? `The API fails with ${quote(message)}.${originText(origin)}`
         : 'Clients are still reconnecting to the API.',
     ],
     followsSlowness: true,
@@ -116,17 +128,17 @@ export const controlPlaneCauses = {
     waitsFor: () => ({ phase: 'taking over', purpose: "for the old leader's Lease" }),
   }),
   noLeader: row({
-    words: ({ roles }: { roles: Names }) => [
+    words: ({ roles, origin }: Begun & { roles: Names }) => [
       'no leader',
-      `No working master runs ${formatList(roles)}.`,
+      `No working master runs ${formatList(roles)}.${roles.length > 1 ? originText(origin) : faultOnMachineText(origin)}`,
     ],
     followsSlowness: true,
     waitsFor: () => ({ phase: 'no leader', purpose: 'for a leader' }),
   }),
   noLease: row({
-    words: ({ roles }: { roles: Names }) => [
+    words: ({ roles, origin }: Begun & { roles: Names }) => [
       'no leader',
-      `${capitalize(formatList(roles))} can't get a leader Lease.`,
+      `${capitalize(formatList(roles))} can't get a leader Lease.${originText(origin)}`,
     ],
     followsSlowness: true,
     waitsFor: () => ({ phase: 'no leader', purpose: 'for a leader' }),

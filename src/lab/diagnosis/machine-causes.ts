@@ -1,15 +1,8 @@
 // The causes of a machine's entry.
 
 import { row, type Table, waitingFor } from './cause-row'
-import { type Logged, logText, type Names, names, type On, quote } from './wording'
-
-/** Why systemd doesn't start a unit at boot. */
-export type UnitBlock = 'disabled' | 'masked'
-
-const blockTexts: { readonly [block in UnitBlock]: string } = {
-  disabled: " Its service is disabled, so it doesn't start at boot.",
-  masked: ' Its service is masked, so nothing can start it.',
-}
+import { type ProcessDown, processDownText, processDownWords } from './process-faults'
+import { type Names, names, type On, quote } from './wording'
 
 /** Why the route controller doesn't create a missing route. */
 export type RouteBlock = keyof typeof routeBlockTexts
@@ -53,13 +46,7 @@ export const machineCauses = {
     'link cut',
     `${machine} can't reach ${names(others, 'machine')}.`,
   ],
-  /** `process` is such as `the kubelet`. */
-  processDown: (
-    down: On & Logged & { process: string; isReturning: boolean; block?: UnitBlock | undefined },
-  ) => [
-    down.isReturning ? 'restarting' : 'stopped',
-    `${down.process.replace(/^the /, 'The ')} on ${down.machine} ${down.isReturning ? "isn't ready yet" : "isn't running"}.${down.block ? blockTexts[down.block] : logText(down.logLine)}`,
-  ],
+  processDown: (down: ProcessDown) => [processDownWords(down), processDownText(down)],
   /** `master` is undefined if the address isn't that of a master's API server. */
   kubeletServer: ({ machine, address, master }: On & { address: string; master?: string }) => [
     'API unreachable',

@@ -31,7 +31,7 @@ import { cleanUpOrphan } from './orphans'
 import { Pleg } from './pleg'
 import type { PodContext } from './pod-context'
 import { containersOf, ephemeralContainersOf, initContainersOf } from './pod-view'
-import { PodWorker } from './pod-worker'
+import { type PodReport, PodWorker } from './pod-worker'
 import { preemptFor } from './preemption'
 import type { ContainerSummary } from './probes/probe-summary'
 import { RuntimeConnection } from './runtime-connection'
@@ -229,6 +229,21 @@ export class Kubelet implements Process, ShutdownInhibitor {
    */
   containerSummaries(uid: string): ContainerSummary[] | undefined {
     return this.#workers.get(uid)?.summaries()
+  }
+
+  /** Returns the static pods, and the manifests that define none, for the diagnosis. */
+  staticPods(): {
+    directory: string
+    invalidManifests: ManifestDirectory['invalidManifests']
+    pods: readonly Pod[]
+  } {
+    const { invalidManifests, pods } = this.#manifests
+    return { directory: this.#options.configuration.staticPodPath, invalidManifests, pods }
+  }
+
+  /** Undefined if this kubelet has no such pod. */
+  podReport(uid: string): PodReport | undefined {
+    return this.#workers.get(uid)?.report()
   }
 
   deadlines(): readonly Deadline[] {

@@ -37,6 +37,16 @@ const networkRetryDelay: Micros = seconds(1)
 const noneWaiting: ReadonlyMap<string, WaitingReason> = new Map()
 const deadlineMessage = 'Pod was active on the node longer than the specified deadline'
 
+export interface PodReport {
+  readonly pod: Pod
+  /** Undefined before the first sync. */
+  readonly status: PodStatus | undefined
+  /** Undefined unless the latest attempt to set up the volumes has failed. */
+  readonly mountError: string | undefined
+  /** Undefined unless a startup or liveness probe is failing. */
+  readonly probeFailure: string | undefined
+}
+
 interface Termination {
   graceSeconds: number
   /** Whether the Pod object was already removed from the API server when termination started. */
@@ -116,6 +126,19 @@ export class PodWorker {
       const backOffUntil = this.#context.env.clock.monotonic() + remaining
       return { name: container.name, probes, backOffUntil }
     })
+  }
+
+  /** Returns what the kubelet knows about the pod, also while it can't report that to the API. */
+  report(): PodReport {
+    const isFailing = this.summaries().some(({ probes }) =>
+      probes.some(({ type, streak, passing }) => type !== 'readiness' && streak > 0 && !passing),
+    )
+    return {
+      pod: this.#pod,
+      status: this.#previousStatus(),
+      mountError: this.#volumes.mountError,
+      probeFailure: isFailing ? this.#probes.lastFailure : undefined,
+    }
   }
 
   #remainingBackOff(container: Container): Micros {

@@ -36,6 +36,8 @@ interface ProbeOwner {
  * (`pkg/kubelet/prober`).
  */
 export class PodProbes implements ProbeListener {
+  /** The message of the latest failed startup or liveness probe. Undefined if none has failed. */
+  lastFailure: string | undefined
   readonly #context: PodContext
   readonly #owner: ProbeOwner
   /** Undefined until `start`. */
@@ -185,6 +187,7 @@ export class PodProbes implements ProbeListener {
   onFailure(container: Container, message: string): void {
     const { namespace, name } = this.#owner.pod.metadata
     this.#recordEvent(container, 'Unhealthy', message)
+    if (!message.startsWith('Readiness')) this.lastFailure = message
     this.#context.env.note('probe.fail', `${namespace}/${name} ${message}`)
     // A component's startup probe takes four minutes to reach its threshold.
     if (!isStatic(this.#owner.pod) || !message.startsWith('Startup')) return

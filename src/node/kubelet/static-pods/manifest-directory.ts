@@ -19,7 +19,9 @@ const noEntries: Directory['entries'] = new Map()
 interface Manifest {
   readonly content: Bytes
   /** The pod that the manifest defines. Undefined if the file is invalid. */
-  readonly pod: Pod | undefined
+  readonly pod?: Pod
+  /** Undefined if the file is valid. */
+  readonly error?: string
 }
 
 /**
@@ -56,6 +58,12 @@ export class ManifestDirectory {
     return [...this.#manifests.values()].some(({ pod }) => !pod)
   }
 
+  get invalidManifests(): readonly { path: string; error: string }[] {
+    return [...this.#manifests].flatMap(([name, { error }]) =>
+      error === undefined ? [] : { path: `${this.#directory}/${name}`, error },
+    )
+  }
+
   /** Rereads the manifests that have changed. Invalid manifests are logged again on every call. */
   refresh(): void {
     const files = machineFilesIfUsed(this.#env)?.for(root)
@@ -70,7 +78,7 @@ export class ManifestDirectory {
       const { content } = file.value
       const previous = this.#manifests.get(name)
       const isUnchanged = previous?.content === content && previous.pod !== undefined
-      const manifest = isUnchanged ? previous : { content, pod: this.#read(name, content) }
+      const manifest = isUnchanged ? previous : this.#read(name, content)
       manifests.set(name, manifest)
       if (!isUnchanged) isSame = false
     }
@@ -93,14 +101,14 @@ export class ManifestDirectory {
     return true
   }
 
-  #read(name: string, content: Bytes): Pod | undefined {
+  #read(name: string, content: Bytes): Manifest {
     const path = `${this.#directory}/${name}`
     const read = readManifest(path, textOf(content), this.#env.self.machine)
-    if (typeof read !== 'string') return read
+    if (typeof read !== 'string') return { content, pod: read }
     const values = `err=${goQuote(read)} path=${goQuote(path)}`
     const line = `E file.go:187] "Could not process manifest file" ${values}`
     this.#env.note('program.output', line)
-    return undefined
+    return { content, error: read }
   }
 }
 

@@ -40,6 +40,8 @@ interface Owner {
  * the node's cache of ConfigMaps and Secrets.
  */
 export class PodVolumes {
+  /** The message of the latest FailedMount event. Undefined once `mount` has succeeded. */
+  mountError: string | undefined
   readonly #context: PodContext
   readonly #owner: Owner
   readonly #tokens: PodTokens
@@ -155,6 +157,7 @@ export class PodVolumes {
     this.#configVolumes = volumes
     this.updateContainers(before)
     if (errors.length > 0) return this.#reportFailure(errors)
+    this.mountError = undefined
     this.#retryDelay = mountRetryMin
     const { renewIn } = this.#tokens
     if (renewIn !== undefined)
@@ -164,6 +167,7 @@ export class PodVolumes {
 
   /** Records the `FailedMount` events, and returns the delay before a retry. */
   #reportFailure(messages: readonly string[]): Micros {
+    this.mountError = messages[0]
     const { recorder, env } = this.#context
     const { pod } = this.#owner
     for (const message of messages) recorder.event(pod, 'Warning', 'FailedMount', message)

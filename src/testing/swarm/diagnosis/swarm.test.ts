@@ -72,14 +72,30 @@ it.each<[string, Partial<ClusterSpec>, string, readonly LabCommand[]]>([
   expect(c.cluster.diagnose(id).entries[0]?.state).toBe('stuck')
 })
 
+it("DG5: the Leases aren't stuck while the only API server is in its back-off", () => {
+  const c = scenario({ masters: 1, workers: 1 }, { freezes: false })
+  c.boot()
+  const server = () => c.sim.machine('master-1')?.process('kube-apiserver')
+  const crash = { type: 'crashProcess', machine: 'master-1', process: 'kube-apiserver' } as const
+  for (let crashes = 0; crashes < 7; crashes++) {
+    c.until('the API server runs', () => server()?.status === 'running', minutes(6))
+    c.perform(crash)
+    c.advance(seconds(1))
+  }
+  c.advance(minutes(3))
+  expect(server()?.status).not.toBe('running')
+  expect(c.cluster.diagnose('control-plane').entries[0]?.state).toBe('waiting')
+})
+
 it('DG1: the diagnosis names the field of one mistake', () => {
   expect(runMistakes(1, ['a misspelled image']).revisions).toBeGreaterThan(200)
 })
 
-it.each([5, 19])(
+it.each([3, 5, 19])(
   'DG4–DG9, DG11, DG12: the diagnosis and the results are true after random actions, seed %i',
   (seed) => {
-    expect(runDiagnosisSeed(seed).revisions).toBeGreaterThan(200)
+    // A run can end without etcd, and then has no revision to count.
+    expect(runDiagnosisSeed(seed).virtualTime).toBeGreaterThan(minutes(15))
   },
 )
 

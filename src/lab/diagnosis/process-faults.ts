@@ -1,0 +1,70 @@
+// Why a process of a machine doesn't work. The machine's entry and the control plane's both say so.
+
+import { capitalize } from '../explanations/words'
+import { type On, quote } from './wording'
+
+/** Why systemd doesn't start a unit at boot. */
+export type UnitBlock = 'disabled' | 'masked'
+
+export type ProcessFault =
+  | { readonly type: UnitBlock }
+  /** It has exited with an error. */
+  | { readonly type: 'exited'; readonly logLine: string }
+  /** An API server's connection to etcd fails. */
+  | { readonly type: 'noEtcd'; readonly address: string; readonly logLine: string }
+  | { readonly type: 'noManifest'; readonly directory: string }
+  | { readonly type: 'invalidManifest'; readonly path: string; readonly error: string }
+  /** The kubelet can't mount a volume of its static pod, pull the image or run the command. */
+  | { readonly type: 'notStarted'; readonly message: string }
+  /** It runs, but its startup or liveness probe can't pass. */
+  | { readonly type: 'probeFails'; readonly message: string }
+
+export type ProcessDown = On & {
+  /** Such as `the kubelet`. */
+  readonly process: string
+  readonly isReturning: boolean
+  /** Undefined if the process is returning, or was only stopped. */
+  readonly fault?: ProcessFault | undefined
+}
+
+export function processDownWords({ isReturning, fault }: ProcessDown): string {
+  if (fault?.type === 'noEtcd') return 'no etcd'
+  return isReturning || fault?.type === 'probeFails' ? 'restarting' : 'stopped'
+}
+
+export function processDownText({ machine, process, isReturning, fault }: ProcessDown): string {
+  const subject = `${process.replace(/^the /, 'The ')} on ${machine}`
+  const state = `${subject} ${isReturning ? "isn't ready yet" : stateText(fault)}.`
+  return fault ? `${state} ${capitalize(reasonText(fault))}.` : state
+}
+
+/** Continues a text that has already said which process doesn't run. Empty without a fault. */
+export const faultOnMachineText = (down: ProcessDown | undefined): string =>
+  down?.fault ? ` On ${down.machine}, ${reasonText(down.fault)}.` : ''
+
+function stateText(fault: ProcessFault | undefined): string {
+  if (fault?.type === 'noEtcd') return `can't connect to etcd at ${fault.address}`
+  const isProbed = fault?.type === 'probeFails'
+  return isProbed ? "can't pass a probe, and will be restarted again and again" : "isn't running"
+}
+
+function reasonText(fault: ProcessFault): string {
+  switch (fault.type) {
+    case 'disabled':
+      return "its service is disabled, so it doesn't start at boot"
+    case 'masked':
+      return 'its service is masked, so nothing can start it'
+    case 'exited':
+    case 'noEtcd':
+      return `its log has ${quote(fault.logLine)}`
+    case 'noManifest':
+      return fault.directory
+        ? `its manifest isn't in ${fault.directory}`
+        : 'the kubelet has no staticPodPath'
+    case 'invalidManifest':
+      return `the kubelet rejects ${fault.path} with ${quote(fault.error)}`
+    case 'notStarted':
+    case 'probeFails':
+      return `the kubelet reports ${quote(fault.message)}`
+  }
+}
