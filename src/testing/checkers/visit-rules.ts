@@ -29,11 +29,16 @@ export class VisitRules {
       this.#reporter.assert(total === own, 'DG9', `${name} has ${total} failed visits, not ${own}`)
   }
 
-  /** An incident begins with one of the actions, whose times are `actionTimes`. */
-  checkResult({ text, detail, failedVisits }: ActionReport, actionTimes: readonly Micros[]): void {
+  /**
+   * An incident begins with one of the actions, whose times are `actionTimes`, or with the result's
+   * own step, such as the restart of a slow master's API server.
+   */
+  checkResult(report: ActionReport, actionTimes: readonly Micros[]): void {
+    const { text, detail, failedVisits, actedAt } = report
     if (failedVisits === undefined) return
     this.#reporter.sometimes('a result counted the failed visits')
-    const counts = actionTimes.map((time) => this.#failures.filter((at) => at > time).length)
+    const starts = [...actionTimes, actedAt]
+    const counts = starts.map((time) => this.#failures.filter((at) => at > time).length)
     const isTrue = counts.includes(failedVisits)
     this.#reporter.assert(
       isTrue,
