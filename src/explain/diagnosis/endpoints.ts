@@ -176,7 +176,11 @@ function deadVerdict(
     return { ...trouble, cause: { type: 'onlyNodeDown', machine: onlyNode.id } }
   const isSilent = trouble?.state === 'stuck' && isReady(context.node(machine))
   const wait = isSilent ? notReadyWait(context, machine) : ({ type: 'controller' } as const)
-  const isRemoved = api?.state !== 'stuck' && controllers?.state !== 'stuck' && !!wait
+  const { connected, outdated } = context.once(nodeViews)
+  const isCutOff = (id: string) => apiAccess(context, context.machine(id)!)?.state === 'stuck'
+  // Workers that are all cut off from the API keep their rules, whatever the controllers do.
+  const isKept = connected.length === 0 && outdated.length > 0 && outdated.every(isCutOff)
+  const isRemoved = api?.state !== 'stuck' && controllers?.state !== 'stuck' && !!wait && !isKept
   const cause: Cause = { type: 'deadEndpoint', machine, isRemoved, ...(stranger && { stranger }) }
   const source = trouble && (trouble.source ?? machineSource(machine))
   const lasts = trouble || context.machine(machine)?.power !== 'on' || api?.state === 'stuck'
