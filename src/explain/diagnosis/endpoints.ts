@@ -6,7 +6,7 @@ import { isReady } from '../../api/machinery/conditions'
 import { serviceSelects } from '../../api/machinery/service-selector'
 import { keyOf } from '../../api/object'
 import type { Cause } from '../../lab/diagnosis/causes'
-import type { Verdict } from '../../lab/diagnosis/diagnosis'
+import type { Verdict, Wait } from '../../lab/diagnosis/diagnosis'
 import { actsAsWorker, onlyNodeOf } from '../../lab/machine-roles'
 import { cloudRouteVerdict } from './cloud-routes'
 import { statedDelay } from './containers'
@@ -175,16 +175,19 @@ function deadVerdict(
   if (trouble && onlyNode && ['off', 'booting'].includes(onlyNode.power))
     return { ...trouble, cause: { type: 'onlyNodeDown', machine: onlyNode.id } }
   const isSilent = trouble?.state === 'stuck' && isReady(context.node(machine))
-  const wait = isSilent ? notReadyWait(context, machine) : ({ type: 'controller' } as const)
+  // A kubelet that gets no responses can't renew its Lease, so its Node is NotReady at least once.
+  const wait: Wait = isSilent
+    ? (notReadyWait(context, machine) ?? { type: 'nodeNotReady' })
+    : { type: 'controller' }
   const { connected, outdated } = context.once(nodeViews)
   const isCutOff = (id: string) => apiAccess(context, context.machine(id)!)?.state === 'stuck'
   // Workers that are all cut off from the API keep their rules, whatever the controllers do.
   const isKept = connected.length === 0 && outdated.length > 0 && outdated.every(isCutOff)
-  const isRemoved = api?.state !== 'stuck' && controllers?.state !== 'stuck' && !!wait && !isKept
+  const isRemoved = api?.state !== 'stuck' && controllers?.state !== 'stuck' && !isKept
   const cause: Cause = { type: 'deadEndpoint', machine, isRemoved, ...(stranger && { stranger }) }
   const source = trouble && (trouble.source ?? machineSource(machine))
   const lasts = trouble || context.machine(machine)?.power !== 'on' || api?.state === 'stuck'
-  if (!wait || (!isRemoved && lasts)) return stuck(cause, source ?? machineSource(machine))
+  if (!isRemoved && lasts) return stuck(cause, source ?? machineSource(machine))
   return { state: 'waiting', cause, wait, ...(source && { source }) }
 }
 

@@ -129,8 +129,8 @@ export function isIsolated(context: DiagnosisContext, { id }: MachineState): boo
 }
 
 /**
- * Returns the wait until a lost machine's Node is NotReady. Undefined if it stays Ready, because only
- * the way back from the API's endpoint is cut, and its heartbeats still arrive.
+ * Returns the wait until a lost machine's Node is NotReady. Undefined if it is Ready again and again,
+ * because only the way back from the API's endpoint is cut, and its status reports still arrive.
  */
 export function notReadyWait(context: DiagnosisContext, id: string): Wait | undefined {
   const { endpoint = '' } = controlPlaneOf(context)
