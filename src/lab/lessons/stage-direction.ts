@@ -49,12 +49,39 @@ export type StageTarget =
   | { readonly type: 'kubectl' }
   | { readonly type: 'cloud' }
 
+/** The part of a picture that a line of a manifest controls. `explain/references/field-pictures.ts` has them all. */
+export interface Mark {
+  /** Usually the field's own name, such as `targetPort`. */
+  readonly part: string
+  /** Undefined unless the field is a container's. */
+  readonly container?: string
+  /** The name, key, port or index of an item of the field. Undefined for the whole field. */
+  readonly item?: string
+}
+
 export interface CloseUp {
-  readonly kind: 'pod' | 'api-server' | 'etcd' | 'controller' | 'scheduler' | 'service' | 'cloud'
+  readonly kind:
+    | 'pod'
+    | 'api-server'
+    | 'etcd'
+    | 'controller'
+    | 'scheduler'
+    | 'service'
+    | 'cloud'
+    | 'configuration'
+    | 'claim'
   /** What the close-up is about. Undefined lets the close-up choose. */
   readonly objects?: ObjectsTarget
   /** The machine whose component is opened. Undefined lets the close-up choose. */
   readonly machine?: string
+  /** A field of `objects`. Undefined if nothing is marked. */
+  readonly mark?: Mark
+}
+
+/** A rule of an Ingress, a route or a NetworkPolicy, whose wires App marks. */
+export interface RuleMark {
+  readonly objects: ObjectsTarget
+  readonly mark: Mark
 }
 
 export interface StageDirection {
@@ -63,4 +90,7 @@ export interface StageDirection {
   /** Empty if nothing is folded or dimmed. */
   readonly focus: readonly StageTarget[]
   readonly open?: CloseUp
+  /** A close-up of the same kind, which stands to the left of `open`. */
+  readonly beside?: CloseUp
+  readonly rule?: RuleMark
 }

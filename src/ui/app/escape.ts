@@ -13,7 +13,7 @@ import { workshopProgressOf } from '../session/teaching/open-workshop'
 import { storyStore } from '../session/teaching/story-state'
 import { browserSizeStore, isBrowserOpenOf } from '../session/view/browser-state'
 import { chartStore, showChart } from '../session/view/chart-state'
-import { directionStore, openCloseUp } from '../session/view/direction-state'
+import { directionStore, markRule, openCloseUp } from '../session/view/direction-state'
 import { presenterStore } from '../session/view/presenter-mode'
 import { select, uiStore } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
@@ -41,6 +41,7 @@ function layersOf(session: Session): readonly Layer[] {
     [view, () => view.getState().feedOpen, () => view.setState({ feedOpen: false })],
     [story, () => story.getState().request, story.getState().close],
     [direction, () => direction.getState().shown.open?.kind, () => openCloseUp(page, undefined)],
+    [direction, () => direction.getState().shown.rule, () => markRule(page, undefined)],
     [test, () => test.getState().isOpen, () => closeConnectionTest(session)],
     [ui, () => ui.getState().selection, () => select(page, undefined)],
     [list, () => list.getState().isOpen, () => list.setState({ isOpen: false })],

@@ -7,7 +7,7 @@ import { parseComponentKey } from '../kinds/machine/component-catalog'
 import { concernsScript } from '../kinds/others/scripts'
 import { supported } from '../session/capabilities'
 import { partsOfPath, pathOfSubject } from '../session/objects/object-path'
-import type { Session } from '../session/owners/session'
+import type { Capability, Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
 import type { Subject } from '../session/subject'
 import {
@@ -23,6 +23,9 @@ import { workloadAt } from './workloads/workload'
 
 /** The close-ups that can draw from API objects alone. */
 const API_ONLY_KINDS: readonly CloseUp['kind'][] = ['pod', 'service']
+
+export const needsOfCloseUp = ({ kind }: CloseUp): Capability | undefined =>
+  API_ONLY_KINDS.includes(kind) ? undefined : 'xray'
 
 /** The latest close-up that the user opened, and its card. Only that one takes the keyboard focus. */
 export const closeUpOpenerStore = sessionStore<{ closeUp?: CloseUp; card?: Subject }>(() => ({}))
@@ -60,7 +63,7 @@ export function closeUpActions(session: Session, card: Subject): readonly Object
     label: 'Open close-up',
     icon: ScanSearch,
     section: 'look',
-    needs: API_ONLY_KINDS.includes(closeUp.kind) ? undefined : 'xray',
+    needs: needsOfCloseUp(closeUp),
     run() {
       select(page, undefined)
       if (stageView(page) === 'tables') toggleTables(page)

@@ -3,6 +3,7 @@ import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'
 import { unlessHidden } from '../session/teaching/spoilers'
 import { viewStore } from '../session/view/view-settings'
+import { editorLinkOf } from '../session/work/editor-link'
 import { awaitedIn, discardAwaited, saveAwaited } from './awaited/awaited'
 import {
   openExampleTab,
@@ -15,6 +16,7 @@ import {
 } from './editor-commands'
 import { withWorkersOf } from './examples/example'
 import { pasteManifest } from './paste'
+import { shownEditorStore } from './shown-editor'
 import { activeTab, tabsStore } from './tabs/tabs'
 import { textKind } from './text/text-kind'
 
@@ -28,6 +30,7 @@ export function editorActions(page: Page): readonly PageAction[] {
     ? undefined
     : 'No command in the terminal waits for this tab'
   const { vimKeys, set } = viewStore(page).getState()
+  const showPictureAt = editorLinkOf(page.shown).showPictureAt.get()
   const last = closed.at(-1)
   const { chart, app } = activeTab(tabsStore(page).getState())
   const kind = textKind(activeTab(tabsStore(page).getState()))
@@ -81,6 +84,14 @@ export function editorActions(page: Page): readonly PageAction[] {
       label: 'Format the manifest',
       keys: 'Shift + Alt + F',
       run: () => requestEditorAction(page, 'format'),
+    },
+    {
+      id: 'show-picture',
+      label: "Show what the cursor's line does",
+      keys: 'Alt + Enter',
+      disabled: showPictureAt ? undefined : 'Open a manifest in the editor first',
+      run: () =>
+        showPictureAt?.(shownEditorStore(page).getState().shown?.editor.cursor().line ?? 1),
     },
     {
       id: 'save-awaited',

@@ -129,13 +129,15 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
   ]
 }
 
-/** An object that no file has, such as one from the terminal or a chart, opens in Details. */
+/** Shows a cause's line and its picture. An object that no file has, as from a chart, opens in Details. */
 async function showLine(session: Session, { object, field }: NonNullable<Problem['source']>) {
   const id = nodeId({ ...object, type: object.kind })
   const found = await session.page.features.editor?.findOrigin({ id, path: field })
-  if (found) return found.show()
   const { graphOf } = await import('../kinds/graph/source')
   const live = graphOf(session).objectOf(id).get()
+  const { showFieldPicture } = await import('../commands/show-picture')
+  if (live) showFieldPicture(session, live, field)
+  if (found) return found.show()
   inspectorTabStore(session).getState().show('yaml')
   showDetails(
     session.page,

@@ -5,19 +5,20 @@ import { useDoubleClick } from './close-ups/double-click'
 
 const MachinesStage = lazyComponent(() => import('./machines-stage'))
 const AppStage = lazyComponent(() => import('./app/app-stage'))
-const CloseUpFrame = lazyComponent(() => import('./close-ups/frame'))
+const CloseUpBand = lazyComponent(() => import('./close-ups/band'))
 
 export const preloadMachinesStage = MachinesStage.preload
 
 /** Renders the stage in the selected arrangement, in the space that the open close-up leaves. */
 export function ArrangedStage() {
   const view = useStageView()
-  const closeUp = directionStore.use(({ shown }) => shown.open)
+  const open = directionStore.use(({ shown }) => shown.open)
+  const beside = directionStore.use(({ shown }) => shown.beside)
   useDoubleClick()
   return (
     <div className="arranged-stage relative isolate flex min-h-0 flex-1 flex-col bg-stage">
       {view === 'app' ? <AppStage /> : <MachinesStage />}
-      <Suspense>{closeUp && <CloseUpFrame key={closeUp.kind} closeUp={closeUp} />}</Suspense>
+      <Suspense>{open && <CloseUpBand key={open.kind} open={open} beside={beside} />}</Suspense>
     </div>
   )
 }

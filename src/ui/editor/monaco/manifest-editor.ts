@@ -1,6 +1,7 @@
 import { isFocusedByPointer } from '../../base/input/modality'
 import type { Page } from '../../session/owners/page'
 import type { Theme } from '../../session/view/theme'
+import { editorLinkOf } from '../../session/work/editor-link'
 import type { Tab } from '../tabs/tab-storage'
 import { tabsStore } from '../tabs/tabs'
 import type { Handover, TextEditor, TextEditorOptions } from '../text/text-editor'
@@ -84,6 +85,14 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
     label: 'Show help',
     contextMenuGroupId: 'navigation',
     run: () => editor.trigger('menu', 'editor.action.showHover', undefined),
+  })
+  editor.addAction({
+    id: 'show-picture',
+    label: 'Show what this line does',
+    keybindings: [KeyMod.Alt | KeyCode.Enter],
+    precondition: '!findWidgetVisible',
+    contextMenuGroupId: 'navigation',
+    run: () => editorLinkOf(page.shown).showPictureAt.get()?.(editor.getPosition()!.lineNumber),
   })
   editor.onDidChangeCursorSelection(onSelect)
   manageTabFocusMode(editor)
@@ -198,9 +207,10 @@ function keepCursorInView(editor: Editor): void {
   })
 }
 
+/** Leaves room for the lines' signs, to the left of their numbers. */
 function fitLineNumbers(editor: Editor): void {
   const digits = String(editor.getModel()!.getLineCount()).length
-  editor.updateOptions({ lineNumbersMinChars: Math.max(4, digits + 1) })
+  editor.updateOptions({ lineNumbersMinChars: Math.max(4, digits + 2) })
 }
 
 /**

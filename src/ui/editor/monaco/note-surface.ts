@@ -29,7 +29,10 @@ export function createNoteSurface(editor: Editor): NoteSurface {
         !line || line < first ? line : line > last ? line + shift : undefined,
       isAnchored ? Number(dataset.line) : undefined,
     )
-  const layOut = () => layOutNotes(editor, element, currentLine)
+  const layOut = () => {
+    layOutNotes(editor, element, currentLine)
+    layOutSigns(editor, element, currentLine)
+  }
   const schedule = () => {
     cancelAnimationFrame(frame)
     frame = requestAnimationFrame(layOut)
@@ -61,7 +64,7 @@ export function createNoteSurface(editor: Editor): NoteSurface {
   const unfold = ({ first }: Pick<LineSpan, 'first'>) =>
     setFolded('editor.unfold', [first], Number.MAX_SAFE_INTEGER)
   element.addEventListener('focusin', ({ target }) => {
-    const item = (target as Element).closest('li')
+    const item = (target as Element).closest<HTMLElement>('li, .sign-row')
     const first = item && currentLine(item)
     if (first && item.hasAttribute('data-covered')) unfold({ first })
     if (first) editor.revealLineInCenterIfOutsideViewport(first)
@@ -96,6 +99,25 @@ export function createNoteSurface(editor: Editor): NoteSurface {
         leaves.dispose()
       }
     },
+  }
+}
+
+function layOutSigns(
+  editor: Editor,
+  root: HTMLElement,
+  lineOf: (item: HTMLElement) => number | undefined,
+): void {
+  const lineCount = editor.getModel()?.getLineCount() ?? 0
+  const { height } = editor.getLayoutInfo()
+  const lineHeight = editor.getOption(monaco.editor.EditorOption.lineHeight)
+  for (const row of root.querySelectorAll<HTMLElement>('.sign-row')) {
+    const line = lineOf(row) ?? 0
+    row.hidden = line === 0 || line > lineCount
+    if (row.hidden) continue
+    const top = editor.getTopForLineNumber(line)
+    const shownTop = Math.min(height, Math.max(-lineHeight, top - editor.getScrollTop()))
+    row.style.transform = `translateY(${shownTop}px)`
+    row.toggleAttribute('data-covered', line > 1 && editor.getTopForLineNumber(line - 1) === top)
   }
 }
 

@@ -18,6 +18,7 @@ import type { NoteSurface, TextEditor } from '../text/text-editor'
 import { LeftObjects } from './left-objects'
 import { isProblem, type LineNote } from './line-notes'
 import { NoteList } from './note-list'
+import { SignList } from './sign-list'
 import { notedDiagnosisOf, useLineNotes, usePredictions } from './use-line-notes'
 
 const WARNINGS_MAX = 3
@@ -52,6 +53,7 @@ export function LiveManifest({ editor, unit }: Props) {
         drafts={drafts}
         corrections={corrections.slice(1)}
       />
+      {surface && <SignList surface={surface} text={text} drafts={drafts} />}
       <LeftObjects unit={unit} predictions={predictions} />
       {surface && <PointedObject surface={surface} drafts={drafts} />}
     </>

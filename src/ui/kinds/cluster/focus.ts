@@ -36,7 +36,8 @@ export interface Focus {
 const USER_PODS: StageTarget = { type: 'objects', resource: 'pods' }
 
 /** A close-up adds its own card. Without a focus, it also adds Visitors and what it is about. */
-function targetsOf(session: Session, { focus, open }: StageDirection): readonly StageTarget[] {
+function targetsOf(session: Session, direction: StageDirection): readonly StageTarget[] {
+  const { focus, open, beside } = direction
   if (!open) return focus
   const { cluster } = session
   const visitors: StageTarget[] = visitorsOf(session).get() ? [{ type: 'visitors' }] : []
@@ -48,7 +49,9 @@ function targetsOf(session: Session, { focus, open }: StageDirection): readonly 
     return [...(focus.length > 0 ? focus : [...kinds, ...visitors]), script]
   }
   const subjects = focus.length > 0 ? focus : [open.objects ?? USER_PODS, ...visitors]
-  return [...new Set([...subjects, openedTarget(open)])]
+  return [
+    ...new Set([...subjects, ...(beside?.objects ? [beside.objects] : []), openedTarget(open)]),
+  ]
 }
 
 /** Derives a session's focus. Its value is undefined while the stage shows everything. */

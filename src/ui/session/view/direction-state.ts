@@ -3,6 +3,7 @@
 import type {
   CloseUp,
   ComponentId,
+  RuleMark,
   StageDirection,
   StageTarget,
 } from '../../../lab/lessons/stage-direction'
@@ -22,6 +23,8 @@ export interface DirectionState {
 }
 
 const UNDIRECTED: StageDirection = { focus: [] }
+
+const NO_PICTURE = { open: undefined, beside: undefined, rule: undefined }
 
 export const directionStore = pageStore<DirectionState>(() => ({ shown: UNDIRECTED }))
 
@@ -44,23 +47,35 @@ export function direct(
   if (direction === before[source]) return
   directionStore(page).setState({ [source]: direction })
   if (source === 'lesson' && before.follow) return
-  if (before.follow && direction) show(page, { focus: direction.focus, open: direction.open })
+  if (before.follow && direction)
+    show(page, { ...NO_PICTURE, ...direction, view: before.shown.view })
   else restoreDirection(page)
 }
 
 /** Shows what Follow or the lesson asks for, in front of the tables and without a filter. */
 export function restoreDirection(page: Page): void {
   const { lesson, follow } = directionStore(page).getState()
-  const { view, focus, open } = follow ?? lesson ?? UNDIRECTED
+  const { view, focus, open, beside, rule } = follow ?? lesson ?? UNDIRECTED
   const needsStage = focus.length > 0 || open !== undefined
   if (needsStage) filterStore(page.shown).getState().clear()
   const saved = needsStage ? arrangementStore(page).getState().arrangement : undefined
-  show(page, { view: view ?? saved, focus, open })
+  show(page, { view: view ?? saved, focus, open, beside, rule })
 }
 
-/** Opens a close-up for the user, or closes the open one. */
+/** Opens a close-up for the user, or closes all. One that is kept stays beside another of its kind. */
 export function openCloseUp(page: Page, open: CloseUp | undefined): void {
-  show(page, { open })
+  const { beside } = directionStore(page).getState().shown
+  show(page, { open, beside: beside?.kind === open?.kind ? beside : undefined, rule: undefined })
+}
+
+/** Keeps a close-up on the stage when the next one of its kind opens, or closes the kept one. */
+export function keepCloseUp(page: Page, beside: CloseUp | undefined): void {
+  show(page, { beside })
+}
+
+/** Marks a rule's wires, which only App has. Undefined removes the mark. */
+export function markRule(page: Page, rule: RuleMark | undefined): void {
+  show(page, rule ? { ...NO_PICTURE, rule, view: 'app' } : { rule })
 }
 
 export function widenFocus(page: Page, target: StageTarget): void {
@@ -69,7 +84,7 @@ export function widenFocus(page: Page, target: StageTarget): void {
 
 /** Drops the focus and the close-up until the next direction. */
 export function showEverything(page: Page): void {
-  show(page, { focus: [], open: undefined })
+  show(page, { focus: [], ...NO_PICTURE })
 }
 
 export const OPENED_COMPONENTS: { readonly [kind in CloseUp['kind']]?: ComponentId } = {
@@ -84,7 +99,7 @@ export function openedTarget({ kind, objects }: CloseUp): StageTarget {
   if (kind === 'cloud') return { type: 'cloud' }
   const component = OPENED_COMPONENTS[kind]
   if (component) return { type: 'component', component }
-  return objects ?? { type: 'objects', resource: kind }
+  return objects ?? { type: 'objects', resource: kind === 'service' ? kind : 'pod' }
 }
 
 export type StageView = Arrangement | 'tables'

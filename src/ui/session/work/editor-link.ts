@@ -1,6 +1,7 @@
 // The state that the manifest editor shares with the views of the app's graph.
 
 import type { KubeObject } from '../../../api/object'
+import type { CloseUp } from '../../../lab/lessons/stage-direction'
 import { perSession } from '../owners/stores'
 import { derive } from '../sources/derive'
 import { MutableSource } from '../sources/mutable-source'
@@ -49,6 +50,10 @@ export const editorLinkOf = perSession(() => ({
   applying: new MutableSource<readonly Partial<KubeObject>[]>([]),
   /** The editor waits for this before it applies. Undefined unless a demo may have to make way. */
   makeRoom: new MutableSource<((incoming: Incoming) => Promise<void>) | undefined>(undefined),
+  /** Shows the picture of a line of the active tab. Undefined while the editor has no signs. */
+  showPictureAt: new MutableSource<((line: number) => void) | undefined>(undefined),
+  /** The open close-ups whose marked lines have been edited since they were applied. */
+  editedCloseUps: new MutableSource<readonly CloseUp[]>([]),
   /** Undefined unless the editor has the focus. */
   cursorLine: new MutableSource<number | undefined>(undefined),
 }))

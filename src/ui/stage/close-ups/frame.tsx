@@ -1,5 +1,17 @@
-import './close-up.css'
-import { Box, Cloud, Database, RefreshCw, Scale, ShieldCheck, Split } from 'lucide-react'
+import {
+  ArrowLeftRight,
+  Box,
+  Cloud,
+  Columns2,
+  Database,
+  FileCog,
+  HardDrive,
+  Pencil,
+  RefreshCw,
+  Scale,
+  ShieldCheck,
+  Split,
+} from 'lucide-react'
 import {
   type RefObject,
   Suspense,
@@ -10,12 +22,21 @@ import {
   useState,
 } from 'react'
 import type { CloseUp } from '../../../lab/lessons/stage-direction'
+import { jsonEqual } from '../../../std/json-equal'
 import { CloseButton } from '../../base/controls/close-button'
+import { IconButton } from '../../base/controls/icon-button'
 import { ErrorBoundary } from '../../base/loading/error-boundary'
 import { centre } from '../../base/rect'
 import { closeUpOpenerStore } from '../../commands/close-up-actions'
-import { usePage } from '../../session/owners/contexts'
-import { OPENED_COMPONENTS, openCloseUp } from '../../session/view/direction-state'
+import { usePage, useSession } from '../../session/owners/contexts'
+import { useValue } from '../../session/sources/hooks'
+import {
+  directionStore,
+  keepCloseUp,
+  OPENED_COMPONENTS,
+  openCloseUp,
+} from '../../session/view/direction-state'
+import { editorLinkOf } from '../../session/work/editor-link'
 import { subjectId } from '../surface/surface-geometry'
 import { type CloseUpProps, closeUpBodies } from './bodies'
 import { Cone, findCard } from './cone'
@@ -29,7 +50,12 @@ const TITLES = {
   cloud: { title: 'Cloud controller manager', Icon: Cloud },
   scheduler: { title: 'Scheduler', Icon: Scale },
   service: { title: 'Service', Icon: Split },
+  configuration: { title: 'Configuration', Icon: FileCog },
+  claim: { title: 'Claim', Icon: HardDrive },
 }
+
+/** The close-ups that are about the whole cluster, so that two of them would be the same. */
+const SINGLE_KINDS: readonly CloseUp['kind'][] = ['api-server', 'etcd', 'cloud']
 
 const chipsOf = (component: string) => `.component[data-name="${component}"]`
 const selectorOf = (id: string) => `[data-subject=${JSON.stringify(id)}]`
@@ -52,23 +78,40 @@ function cardSelectors(
   ]
 }
 
-/** The band of the stage that holds a close-up: its title line, Close, and the cone to its card. */
-export default function CloseUpFrame({ closeUp }: CloseUpProps) {
+interface Props extends CloseUpProps {
+  readonly place: 'open' | 'beside'
+  /** Whether a narrow band shows the other frame instead. */
+  readonly isBehind: boolean
+  /** Shows the other frame in a narrow band. Undefined if there is none. */
+  readonly turn: (() => void) | undefined
+}
+
+/** A close-up with its title line, its buttons, and the cone to its card. */
+export function CloseUpFrame({ closeUp, place, isBehind, turn }: Props) {
   const page = usePage()
   const { kind } = closeUp
   const frame = useRef<HTMLElement>(null)
   const [slot, setSlot] = useState<HTMLElement | null>(null)
   const [look, setLook] = useState<FrameLook>({})
-  const context = useMemo(() => ({ slot, setLook }), [slot])
+  const context = useMemo(() => {
+    const replace = (next: CloseUp) => (place === 'open' ? openCloseUp : keepCloseUp)(page, next)
+    return { slot, setLook, replace }
+  }, [place, slot])
   const selectors = useMemo(() => cardSelectors(closeUp, look), [closeUp, look])
+  const kept = directionStore.use(({ shown }) => shown.beside)
+  const edited = useValue(editorLinkOf(useSession()).editedCloseUps)
   useOpening(frame, closeUp)
+  const close = () => {
+    if (place === 'open') openCloseUp(page, turn && kept)
+    keepCloseUp(page, undefined)
+  }
   const { title, Icon } = TITLES[kind]
   const Body = closeUpBodies[kind]
   return (
     <div
-      className="close-up-band"
-      data-side={kind in OPENED_COMPONENTS || kind === 'cloud' ? 'above' : 'below'}
+      className="close-up-place"
       data-hue={look.hue || undefined}
+      data-behind={isBehind || undefined}
     >
       <Cone
         frame={frame}
@@ -86,18 +129,42 @@ export default function CloseUpFrame({ closeUp }: CloseUpProps) {
         onKeyDown={(event) => {
           if (event.key !== 'Escape') return
           event.stopPropagation()
-          openCloseUp(page, undefined)
+          close()
         }}
       >
         <div className="close-up-head">
           <Icon aria-hidden />
           <h2>{look.title ?? title}</h2>
           <div ref={setSlot} className="close-up-slot" />
+          {edited.some((one) => jsonEqual(one, closeUp)) && (
+            <span className="cu-tag cu-edited" data-tone="accent" role="status">
+              <Pencil aria-hidden />
+              Edit not applied
+            </span>
+          )}
+          {turn && (
+            <IconButton
+              className="btn-quiet close-up-turn"
+              icon={ArrowLeftRight}
+              label="Show the other close-up"
+              onClick={turn}
+            />
+          )}
+          {!turn && !SINGLE_KINDS.includes(kind) && (
+            <IconButton
+              className="btn-quiet"
+              icon={Columns2}
+              label="Compare"
+              tip="Keep this beside the next close-up of its kind"
+              pressed={kept !== undefined}
+              onClick={() => keepCloseUp(page, kept ? undefined : closeUp)}
+            />
+          )}
           <CloseButton
             className="close-up-close"
             label="Close the close-up"
             keys="Esc"
-            onClick={() => openCloseUp(page, undefined)}
+            onClick={close}
           />
         </div>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}

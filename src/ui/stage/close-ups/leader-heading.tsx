@@ -1,10 +1,10 @@
 // The title line of the two components that elect a leader, and work on one object at a time.
+import { use } from 'react'
 import type { KubeObject } from '../../../api/object'
 import type { CloseUp } from '../../../lab/lessons/stage-direction'
 import { targetOfObject } from '../../session/objects/object-path'
-import { usePage, useSession } from '../../session/owners/contexts'
-import { openCloseUp } from '../../session/view/direction-state'
-import { Chooser, Status } from './parts'
+import { useSession } from '../../session/owners/contexts'
+import { Chooser, FrameContext, Status } from './parts'
 
 interface Props {
   readonly closeUp: CloseUp
@@ -19,10 +19,10 @@ function labelOf({ kind, metadata: { name, namespace = 'default' } }: KubeObject
 
 /** Names a close-up's object, and reopens the close-up on the one that the user chooses. */
 export function ObjectChooser({ closeUp, shown, objects }: Props) {
-  const page = usePage()
+  const { replace } = use(FrameContext)!
   const choose = (label: string) => {
     const { kind, metadata } = objects.find((object) => labelOf(object) === label)!
-    openCloseUp(page, { ...closeUp, objects: targetOfObject({ kind, ...metadata }) })
+    replace({ ...closeUp, mark: undefined, objects: targetOfObject({ kind, ...metadata }) })
   }
   return (
     <Chooser

@@ -1,10 +1,10 @@
 // The parts of the close-ups that draw one API object.
+import { use } from 'react'
 import type { KubeObject } from '../../../api/object'
 import type { ObjectsTarget } from '../../../lab/lessons/stage-direction'
-import { usePage, useSession } from '../../session/owners/contexts'
+import { useSession } from '../../session/owners/contexts'
 import { useValue } from '../../session/sources/hooks'
-import { openCloseUp } from '../../session/view/direction-state'
-import { Chooser, Empty, Status } from './parts'
+import { Chooser, Empty, FrameContext, Status } from './parts'
 
 interface Props {
   readonly kind: 'pod' | 'service'
@@ -14,13 +14,13 @@ interface Props {
 
 /** The name of a pod or a Service, as a menu of the others in its namespace. */
 export function ObjectChooser({ kind, chosen, objects }: Props) {
-  const page = usePage()
+  const { replace } = use(FrameContext)!
   const { namespace } = chosen.metadata
   const options = objects
     .filter(({ metadata }) => metadata.namespace === namespace)
     .map(({ metadata }) => ({ value: metadata.name, label: metadata.name }))
   const open = (name: string) =>
-    openCloseUp(page, { kind, objects: { type: 'objects', resource: `${kind}s`, namespace, name } })
+    replace({ kind, objects: { type: 'objects', resource: `${kind}s`, namespace, name } })
   return (
     <Chooser
       label={`Choose a ${kind}`}

@@ -2,6 +2,7 @@
 import { ArrowRight, ChevronDown } from 'lucide-react'
 import { type ComponentProps, createContext, type ReactNode, use, useLayoutEffect } from 'react'
 import { createPortal } from 'react-dom'
+import type { CloseUp, Mark } from '../../../lab/lessons/stage-direction'
 import type { Tone } from '../../kinds/kind'
 import { ToneIcon } from '../../marks/tone-icon'
 import type { Subject } from '../../session/subject'
@@ -22,6 +23,8 @@ interface FrameHandle {
   /** The part of the title line after the title. Null until it is mounted. */
   readonly slot: HTMLElement | null
   setLook(look: FrameLook): void
+  /** Shows another close-up of the same kind in this frame. */
+  replace(closeUp: CloseUp): void
 }
 
 export const FrameContext = createContext<FrameHandle | undefined>(undefined)
@@ -41,6 +44,24 @@ export function Heading({ title, hue, isOff, isScript, cards = [], children }: H
     return () => setLook({})
   }, [setLook, title, hue, isOff, isScript, ids])
   return slot && createPortal(children, slot)
+}
+
+/**
+ * Returns the attribute that outlines a part, if the mark is one of `parts`. A mark without an item
+ * covers all items, and one without a container all containers.
+ */
+export function litBy(
+  mark: Mark | undefined,
+  parts: string | readonly string[],
+  { container, item }: Omit<Mark, 'part'> = {},
+): { readonly 'data-lit'?: true } {
+  const agrees = (marked?: string, own?: string) => !marked || own === undefined || marked === own
+  const isLit =
+    mark &&
+    [parts].flat().includes(mark.part) &&
+    agrees(mark.container, container) &&
+    agrees(mark.item, item)
+  return isLit ? { 'data-lit': true } : {}
 }
 
 interface BoxProps extends ComponentProps<'div'> {

@@ -171,7 +171,8 @@ const noEmptyRow: Reduction = ({ hasWorkloadRow, chains = [], hasWaitingPods }) 
 /** Returns the input, and then versions of it with less and less detail. */
 export function reductionsOf(input: FocusInput): readonly FocusInput[] {
   const { opened, showsAll } = input
-  const isOpenBelow = opened === 'pod' || opened === 'service'
+  const isOfPods = opened === 'pod' || opened === 'configuration' || opened === 'claim'
+  const isOpenBelow = isOfPods || opened === 'service'
   const isPhone = input.width < PHONE_WIDTH && !input.presenterScaleMin
   const steps: Reduction[] = [
     inTiers(['worker'], onlyKept),
@@ -196,7 +197,7 @@ export function reductionsOf(input: FocusInput): readonly FocusInput[] {
       noEntries,
     )
     steps.push(
-      ...(opened === 'pod'
+      ...(isOfPods
         ? [noServices, inTiers(['worker'], () => ({ components: [] }))]
         : [noWorkloads, inTiers(['worker'], emptied)]),
     )

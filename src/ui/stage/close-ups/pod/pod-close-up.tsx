@@ -4,7 +4,7 @@ import { type CSSProperties, useMemo, useSyncExternalStore } from 'react'
 import type { Pod } from '../../../../api/generated/core-v1'
 import { keyOf } from '../../../../api/object'
 import type { CloseUp } from '../../../../lab/lessons/stage-direction'
-import { useTargetObjects } from '../../../kinds/cluster/targets'
+import { useTargetPods } from '../../../kinds/cluster/target-pods'
 import { componentProcess } from '../../../kinds/machine/component-catalog'
 import { mostActivePod } from '../../../kinds/pod/activity'
 import { podAddresses } from '../../../kinds/pod/names'
@@ -26,7 +26,7 @@ import { layOutPod, podModel } from './pod-model'
 
 /** A pod from the inside: its address, its containers, and the volumes that they mount. */
 export default function PodCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
-  const pods = useTargetObjects(closeUp.objects) as readonly Pod[]
+  const pods = useTargetPods(closeUp.objects)
   const offMachines = useValue(offMachinesOf(useSession()))
   const pod = useMemo(() => mostActivePod(pods, offMachines), [pods, offMachines])
   const found = usePodView(pod ? keyOf(pod) : '')

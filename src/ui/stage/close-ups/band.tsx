@@ -1,0 +1,30 @@
+import './close-up.css'
+import { useState } from 'react'
+import type { CloseUp } from '../../../lab/lessons/stage-direction'
+import { jsonEqual } from '../../../std/json-equal'
+import { OPENED_COMPONENTS } from '../../session/view/direction-state'
+import { CloseUpFrame } from './frame'
+
+interface Props {
+  readonly open: CloseUp
+  /** The close-up that is kept for a comparison. It can be `open` itself. */
+  readonly beside: CloseUp | undefined
+}
+
+/** The band of the stage that holds one close-up, or two side by side. In a narrow band they take turns. */
+export default function CloseUpBand({ open, beside }: Props) {
+  const { kind } = open
+  const [turnedFrom, setTurnedFrom] = useState<CloseUp>()
+  const isPair = beside !== undefined && !jsonEqual(beside, open)
+  const isTurned = turnedFrom === open
+  const turn = isPair ? () => setTurnedFrom(isTurned ? undefined : open) : undefined
+  return (
+    <div
+      className="close-up-band"
+      data-side={kind in OPENED_COMPONENTS || kind === 'cloud' ? 'above' : 'below'}
+    >
+      {isPair && <CloseUpFrame closeUp={beside} place="beside" isBehind={!isTurned} turn={turn} />}
+      <CloseUpFrame closeUp={open} place="open" isBehind={isPair && isTurned} turn={turn} />
+    </div>
+  )
+}
