@@ -109,6 +109,10 @@ const rowsByKind = new Map(
   }),
 )
 
+/** A lesson's file can have a list of the wrong type, on purpose. */
+const listOf = <T>(list: readonly T[] | undefined): readonly (T | undefined)[] =>
+  Array.isArray(list) ? list : []
+
 const childOf = (parent: unknown, key: string | number): unknown =>
   Array.isArray(parent) ? parent[Number(key)] : fieldOf(parent, `${key}`)
 
@@ -143,11 +147,11 @@ function match(rows: readonly Row[], root: unknown, path: FieldPath): Match | un
 
 /** A StatefulSet's mount can name a claim template, which has no entry in `volumes`. */
 function volumePicture(workload: KubeObject, spec: PodSpec, mark: Mark): FieldPicture | undefined {
-  const volume: Volume | undefined = spec.volumes?.find(({ name }) => name === mark.item)
+  const volume: Volume | undefined = listOf(spec.volumes).find((one) => one?.name === mark.item)
   const own = { ...mark, part: 'volume' }
   if (!volume) return workload.kind === 'StatefulSet' ? { kind: 'claim', mark: own } : undefined
   if (volume.persistentVolumeClaim ?? volume.ephemeral) return { kind: 'claim', mark: own }
-  const hasKeys = volume.projected?.sources?.some((one) => one.configMap ?? one.secret)
+  const hasKeys = listOf(volume.projected?.sources).some((one) => one?.configMap ?? one?.secret)
   return { kind: volume.configMap || volume.secret || hasKeys ? 'configuration' : 'pod', mark: own }
 }
 

@@ -84,6 +84,17 @@ export interface RuleMark {
   readonly mark: Mark
 }
 
+/** A line of a lesson's file, which the editor marks. */
+export interface ShownLine {
+  readonly file: string
+  /** The texts that `findLine` takes. */
+  readonly search: readonly string[]
+  /** The line of the lesson that names it. */
+  readonly line: number
+  /** The file's text in that step. Undefined until the whole lesson is parsed. */
+  readonly fileText?: string | undefined
+}
+
 export interface StageDirection {
   /** Undefined keeps the user's view. */
   readonly view?: 'machines' | 'app'
@@ -93,4 +104,6 @@ export interface StageDirection {
   /** A close-up of the same kind, which stands to the left of `open`. */
   readonly beside?: CloseUp
   readonly rule?: RuleMark
+  /** Without `open`, the stage shows the pictures of these lines. */
+  readonly lines?: readonly ShownLine[]
 }

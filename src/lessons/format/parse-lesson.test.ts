@@ -166,7 +166,7 @@ describe('a faulty lesson', () => {
     [withStep(action, `${'a*'.repeat(1_500)}\n`.repeat(3)), '1: The lesson has more than 4000'],
     ['a\n'.repeat(lessonLengthMax), '1: The lesson is longer'],
     [withStep(action, `## S\n${action}\n`.repeat(stepsMax)), '93: The lesson has more than'],
-    [`<!-- kubarium-lesson: 3 -->\n${withStep(action)}`, '1: The lesson has format version 3'],
+    [`<!-- kubarium-lesson: 4 -->\n${withStep(action)}`, '1: The lesson has format version 4'],
   ])('%# has one problem', (text, problem) => {
     expect(problemsOf(text)).toEqual([expect.stringContaining(problem)])
   })

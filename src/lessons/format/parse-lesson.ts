@@ -23,6 +23,7 @@ import { filesOf } from './moves'
 import { type Chapter, outlineOf, sectionNameOf } from './outline'
 import { groupSections, parseStep } from './parse-step'
 import { parseStart } from './sections'
+import { withShownFiles } from './show-lines'
 import { firstVariant } from './variant-number'
 import { fillVariant } from './vary'
 import { lessonFormatVersion, versionOf } from './version'
@@ -128,7 +129,7 @@ function parseRoot(root: Root, context: ParseContext, variant?: Variant): Lesson
     return report(head.line, 'The lesson has no Start. Add "### Start: default" below the title.')
   }
   const intro = toText(head.nodes, context)
-  return {
+  const lesson: Lesson = {
     title: head.title,
     language: context.language,
     isChallenge: /^fix\sit\b/i.test(head.title),
@@ -139,6 +140,7 @@ function parseRoot(root: Root, context: ParseContext, variant?: Variant): Lesson
     steps: first ? [{ ...first, start: undefined }, ...later] : [],
     warnings: context.warnings,
   }
+  return withShownFiles(lesson, context.problems)
 }
 
 /** Whether a heading after the title begins a step. Reports a heading of the wrong level. */

@@ -81,11 +81,14 @@ const closeUpKinds: { readonly [componentOrKind: string]: CloseUp['kind'] } = {
   'kube-scheduler': 'scheduler',
   Pod: 'pod',
   Service: 'service',
+  ConfigMap: 'configuration',
+  Secret: 'configuration',
+  PersistentVolumeClaim: 'claim',
 }
 const controlledKinds =
   /^(Deployment|(Replica|Stateful|Daemon)Set|(Cron)?Job|HorizontalPodAutoscaler)$/
 const closeUpAdvice =
-  'open one of etcd, API server, scheduler, controllers, a pod, a Service, a workload or a custom object'
+  'open one of etcd, API server, scheduler, controllers, a pod, a Service, a ConfigMap, a Secret, a claim, a workload or a custom object'
 
 /** Parses the value of `open`: a component, an object, or a component and then its object. */
 export function parseCloseUp(text: string): { open: CloseUp; targets: readonly StageTarget[] } {

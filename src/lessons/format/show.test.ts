@@ -66,8 +66,11 @@ describe('Show', () => {
     ['etcd', 'begin the line with "view:", "focus:" or "open:"'],
     ['view: traffic', 'write "view: machines" or "view: app"'],
     ['open: kubelet', 'open one of etcd'],
-    ['open: etcd, scheduler', 'open one of etcd'],
-    ['open: configmap/site', 'open one of etcd'],
+    ['open: etcd, scheduler', 'open one close-up, or two of the same kind'],
+    ['open: ingress/site', 'open one of etcd'],
+    ['open: configmap/site', 'begin the file with "<!-- kubarium-lesson: 3 -->"'],
+    ['line: web.yaml replicas', 'begin the file with'],
+    ['line: replicas', 'write a file and a text'],
     ['open: scheduler deploy/web', 'name a pod'],
     ['focus: pods -x', 'unknown flag: -x'],
     ['speed: 0', 'write a speed from 0.01 to 100'],
@@ -88,6 +91,35 @@ describe('Show', () => {
   it('needs no goal in a step that only shows', () => {
     expect(stepWith('One sentence.\n### Show\n- open: etcd').goals).toEqual([])
     expect(parseLesson(fileWith('### Show\n- open: etcd\n### Do\nLook.')).ok).toBe(false)
+  })
+})
+
+describe('line', () => {
+  const file = (text: string) => `\`\`\`yaml web.yaml\n${text}\n\`\`\`\n`
+  const withMarker = (sections: string) => `<!-- kubarium-lesson: 3 -->\n${fileWith(sections)}`
+  const sections = `${action}${file('port: 80')}### Solution\n${file('targetPort: 80')}`
+
+  it("takes the file of Do, and in Why that of the solution, which replaces Show's picture", () => {
+    const show = '### Show\n- line: web.yaml ort\n- open: etcd\n'
+    const [step] = lessonOf(withMarker(`${show}${sections}### Why\n- line: web.yaml ort\n`)).steps
+    expect(step?.show?.lines?.[0]?.fileText).toMatch(/^port/)
+    expect(step?.whyShow?.lines?.[0]?.fileText).toMatch(/^targetPort/)
+    expect(step?.whyShow).not.toHaveProperty('open')
+  })
+
+  it.each([
+    ['web.yaml targetPort', 'web.yaml has no line with "targetPort"'],
+    ['app.yaml port', 'neither this step nor an earlier one has a file app.yaml'],
+  ])('rejects %s', (value, reason) => {
+    expect(parseLesson(withMarker(`### Show\n- line: ${value}\n${sections}`))).toEqual({
+      ok: false,
+      problems: [{ line: 6, message: `Can't show the line: ${reason}.` }],
+    })
+  })
+
+  it("stays text in an earlier format's Why", () => {
+    const step = stepWith(`### Show\n- open: etcd\n${action}### Why\n- Line: one idea each\n`)
+    expect([step.whyShow, step.why.length]).toEqual([undefined, 1])
   })
 })
 

@@ -3,11 +3,14 @@ import type { Nodes, RootContent } from 'mdast'
 import { ErrorValue, fail } from '../../api/cel/values'
 import { resolveResource } from '../../lab/lessons/stage-targets'
 import { closestWord } from '../../std/closest-word'
-import type { Problem, Show, ShownName, Step } from './lesson'
+import type { Show, ShownName, Step } from './lesson'
 import { isComment, lineOf, type ParseContext } from './markdown'
 import { parseCloseUp, parseTargets, splitNames } from './show-names'
 
-const keys: readonly string[] = ['view', 'focus', 'open', 'speed', 'narrator']
+const keys: readonly string[] = ['view', 'focus', 'open', 'line', 'speed', 'narrator']
+/** Two pictures fit side by side. */
+const picturesMax = 2
+const markerAdvice = 'begin the file with "<!-- kubarium-lesson: 3 -->"'
 const speedMin = 0.01
 const speedMax = 100
 
@@ -48,6 +51,7 @@ function withEntry(show: Partial<Show>, { key, value, line }: Entry): Partial<Sh
     const targets = added.map(({ target }) => target)
     return { ...show, focus: [...focus, ...targets], names: [...names, ...added] }
   }
+  if (key === 'line') return withLine(show, { key, value, line })
   if (key in show) fail(`write "${key}:" only once`)
   if (key === 'view') {
     const name = /^(machine|app)s?( view)?$/.exec(value.toLowerCase())?.[1]
@@ -65,16 +69,36 @@ function withEntry(show: Partial<Show>, { key, value, line }: Entry): Partial<Sh
     return isValid ? { ...show, narrator } : fail('write "narrator: brief" or "narrator: full"')
   }
   if (isNone) return { ...show, open: undefined }
-  const { open, targets } = parseCloseUp(value)
-  const added = targets.map((target) => ({ text: value, line, target }))
-  return { ...show, open, names: [...names, ...added] }
+  const closeUps = splitNames(value).map(parseCloseUp)
+  const [open, beside] = closeUps.map((one) => one.open).toReversed()
+  if (!open || closeUps.length > picturesMax || (beside && beside.kind !== open.kind))
+    fail('open one close-up, or two of the same kind')
+  const added = closeUps.flatMap(({ targets }) =>
+    targets.map((target) => ({ text: value, line, target })),
+  )
+  return { ...show, open, ...(beside && { beside }), names: [...names, ...added] }
 }
 
-function parseEntries(entries: readonly Entry[], problems: Problem[]): Partial<Show> {
+/** The value is a file's name and a text of its line. Texts before a `>` say from where to search. */
+function withLine(show: Partial<Show>, { value, line }: Entry): Partial<Show> {
+  const [, file, texts] = /^([^\s:]+):? (.+)/.exec(value) ?? []
+  if (!file || !texts) return fail('write a file and a text of the line, as in "web.yaml replicas"')
+  const lines = [...(show.lines ?? []), { file, search: texts.split(' > '), line }]
+  return lines.length > picturesMax ? fail('write "line:" at most twice') : { ...show, lines }
+}
+
+const needsVersion3 = ({ lines, beside, open }: Partial<Show>) =>
+  lines || beside || open?.kind === 'configuration' || open?.kind === 'claim'
+
+function parseEntries(
+  entries: readonly Entry[],
+  { version, problems }: Pick<ParseContext, 'version' | 'problems'>,
+): Partial<Show> {
   let show: Partial<Show> = {}
   for (const entry of entries) {
     try {
-      show = withEntry(show, entry)
+      const next = withEntry(show, entry)
+      show = version < 3 && needsVersion3(next) ? fail(markerAdvice) : next
     } catch (error) {
       if (!(error instanceof ErrorValue)) throw error
       const text = entry.key ? `${entry.key}: ${entry.value}` : entry.value
@@ -95,7 +119,7 @@ export const shownNames = ({
 export function parseShow(nodes: readonly RootContent[], context: ParseContext): Show {
   const blocks = nodes.filter(({ type }) => type !== 'definition' && type !== 'thematicBreak')
   const entries = blocks.flatMap((node) => entriesOf(node, context))
-  return { focus: [], names: [], ...parseEntries(entries, context.problems) }
+  return { focus: [], names: [], ...parseEntries(entries, context) }
 }
 
 /**
@@ -110,17 +134,21 @@ export function separateWhyShow(
   const [list, ...rest] = nodes.filter((node) => !isComment(node))
   if (list?.type !== 'list') return { text: nodes }
   const items = list.children.map((item) => entriesOf(item, context))
-  const count = [...items, []].findIndex(([entry]) => !keys.includes(entry?.key ?? ''))
+  const isKey = (key = '') => keys.includes(key) && (key !== 'line' || context.version >= 3)
+  const count = [...items, []].findIndex(([entry]) => !isKey(entry?.key))
   const problems = context.version === 1 ? [] : context.problems
-  const changes = parseEntries(items.slice(0, count).flat(), problems)
+  const changes = parseEntries(items.slice(0, count).flat(), { version: context.version, problems })
   const isKnown = changes.names?.every(
     ({ target }) => target.type !== 'objects' || resolveResource(target.resource),
   )
   const isProse = context.version === 1 && (problems.length > 0 || isKnown === false)
   if (count === 0 || isProse) return { text: nodes }
   const children = list.children.slice(count)
+  // `open` and `line` both choose the picture, so either replaces both.
+  const { open: _open, beside: _beside, lines: _lines, ...withoutPicture } = show ?? {}
+  const kept = 'open' in changes || changes.lines ? withoutPicture : show
   return {
-    whyShow: { focus: [], ...show, names: [], ...changes },
+    whyShow: { focus: [], ...kept, names: [], ...changes },
     text: children.length > 0 ? [{ ...list, children }, ...rest] : rest,
   }
 }

@@ -1,5 +1,8 @@
-/** The latest version of the file format. Version 2 adds `Show`, `Vary`, exams and several solutions. */
-export const lessonFormatVersion = 2
+/**
+ * The latest version of the file format. Version 2 adds `Show`, `Vary`, exams and several solutions.
+ * Version 3 adds to `Show` the key `line`, two close-ups, and those of configuration and claims.
+ */
+export const lessonFormatVersion = 3
 
 /** The comment at the beginning of a file that states its version. GitHub hides it. */
 const versionMarker = /^\s*<!--\s*kubarium-lesson:\s*(\d+)\s*-->/

@@ -93,6 +93,14 @@ it('parses format 2 of a lesson', () => {
   ])
 })
 
+it('parses format 3 of a lesson', () => {
+  expect(parseValidLesson(read('lesson-3.md')).steps).toMatchObject([
+    { show: { lines: [{ search: ['readinessProbe'] }, { search: ['name: b', 'livenessProbe'] }] } },
+    { show: { beside: { objects: { name: 'a' } }, open: { objects: { name: 'b' } } } },
+    { show: { open: { kind: 'configuration' } } },
+  ])
+})
+
 it('parses the progress file that 50d60180 saved, with its runs and proofs', () => {
   const file = parseProgressFile(read('50d60180/progress.json'), 'this engine')
   if (typeof file === 'string') expect.fail(file)

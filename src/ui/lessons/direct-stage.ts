@@ -1,5 +1,6 @@
 // Computes the stage's direction from the open step's `Show`.
 import { directionOf } from '../../lessons/play/direction'
+import { directLesson } from '../commands/direct-lesson'
 import type { Page } from '../session/owners/page'
 import { computedStore } from '../session/owners/stores'
 import {
@@ -9,7 +10,6 @@ import {
   phaseOf,
   stepOf,
 } from '../session/teaching/open-lesson'
-import { direct } from '../session/view/direction-state'
 import { presenterStore } from '../session/view/presenter-mode'
 import { slideRequestsStore } from './presenter/slide-requests'
 import { comparisonsStore, hidesWhy, verdictOf } from './verdict'
@@ -38,6 +38,6 @@ const stepDirectionStore = computedStore(
 /** Directs the stage from now on. The user's changes stay until the direction or the step changes. */
 export function directStage(page: Page): void {
   stepDirectionStore(page).subscribe((step) => {
-    direct(page, 'lesson', step?.direction && { ...step.direction })
+    directLesson(page, step?.direction && { ...step.direction })
   })
 }

@@ -12,6 +12,7 @@ import {
   waitForStep,
 } from '../../lessons/play/step'
 import { jsonEqual } from '../../std/json-equal'
+import { directLesson } from '../commands/direct-lesson'
 import { runLab } from '../commands/lab'
 import { undoHistoryStore } from '../commands/undo-history'
 import { visitorChoiceStore } from '../commands/visitors'
@@ -33,7 +34,7 @@ import {
   phaseOf,
   stepOf,
 } from '../session/teaching/open-lesson'
-import { direct, restoreDirection } from '../session/view/direction-state'
+import { restoreDirection } from '../session/view/direction-state'
 import { select } from '../session/view/ui-state'
 import { autoOf, isStory, onlyWaits, type PlayedStep, shownOf, speedOf } from './playback-state'
 import { ScriptShell } from './script-shell'
@@ -164,7 +165,7 @@ export class LessonPlayback {
     lessonStore(this.#page).setState({ open })
     const { direction } = shownOf(open)
     if (!before || !jsonEqual(direction, shownOf(before).direction))
-      direct(this.#page, 'lesson', direction)
+      directLesson(this.#page, direction)
     this.#store.setState({ open })
     const speed = this.#isInView ? speedOf(open) : 0
     if (speed !== this.#speed) void runLab(open.session, [{ type: 'speed', speed }])

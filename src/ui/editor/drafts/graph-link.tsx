@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
+import { findLine } from '../../../lab/lessons/shown-line'
 import { CorrectionButton } from '../../commands/correction-button'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { idOf } from '../../kinds/graph/node-id'
@@ -11,6 +12,7 @@ import type { Session } from '../../session/owners/session'
 import { useValue } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
 import { sameSubject } from '../../session/subject'
+import { directionStore } from '../../session/view/direction-state'
 import { uiStore } from '../../session/view/ui-state'
 import { type Draft, editorLinkOf } from '../../session/work/editor-link'
 import { chartsStore } from '../chart/charts'
@@ -49,7 +51,8 @@ export default function GraphLink({
   const drafts = useValue(editorLinkOf(session).drafts)
   const [readSubject, setReadSubject] = useState<string>()
   const source = useBeat()?.source
-  const lit = source && beatLine(source, drafts, session.cluster)
+  const taught = useTaughtLine(drafts)
+  const lit = (source && beatLine(source, drafts, session.cluster)) ?? taught
   useEffect(() => publishDrafts(session, subject, setReadSubject), [session, subject])
   useEffect(() => {
     if (!editor || drafts.length === 0) return
@@ -58,6 +61,11 @@ export default function GraphLink({
     editor.markLines({ looseEnds: [], lit, selected: selection && linesOf(session, selection) })
     return () => editor.markLines({ looseEnds: [] })
   }, [session, editor, drafts, isFirstExample, selection, lit])
+  useEffect(() => {
+    if (!taught) return
+    editor?.surface?.unfold({ first: taught, last: taught })
+    editor?.reveal({ first: taught, last: taught })
+  }, [editor, taught])
   const hasDrafts = drafts.length > 0
   useEffect(() => {
     const lines = hasDrafts && selection && linesOf(session, selection)
@@ -72,6 +80,16 @@ export default function GraphLink({
       <Corrections />
     </>
   )
+}
+
+/** The line of the active tab that the lesson's step shows. Undefined if it shows none. */
+function useTaughtLine(drafts: readonly Draft[]): number | undefined {
+  const name = tabsStore.use((state) => activeTab(state).name)
+  const shown = directionStore.use(({ shown }) =>
+    shown.lines?.findLast(({ file }) => file === name),
+  )
+  const text = drafts.find((draft) => draft.text)?.text
+  return shown && text ? findLine(text, shown.search) : undefined
 }
 
 /** Publishes the edits for the graph's near matches, and offers the first below the text. */

@@ -27,7 +27,7 @@ export interface LineMarks {
     readonly line: number
     readonly message: string
   }[]
-  /** The line from which the current beat follows. Undefined if there is none. */
+  /** The line from which the current beat follows, or that a lesson shows. Undefined if there is none. */
   readonly lit?: number | undefined
   /** The lines of the selected card. Undefined if it has none. */
   readonly selected?: LineSpan | undefined

@@ -55,11 +55,11 @@ export function direct(
 /** Shows what Follow or the lesson asks for, in front of the tables and without a filter. */
 export function restoreDirection(page: Page): void {
   const { lesson, follow } = directionStore(page).getState()
-  const { view, focus, open, beside, rule } = follow ?? lesson ?? UNDIRECTED
+  const { view, focus, open, beside, rule, lines } = follow ?? lesson ?? UNDIRECTED
   const needsStage = focus.length > 0 || open !== undefined
   if (needsStage) filterStore(page.shown).getState().clear()
   const saved = needsStage ? arrangementStore(page).getState().arrangement : undefined
-  show(page, { view: view ?? saved, focus, open, beside, rule })
+  show(page, { view: view ?? saved, focus, open, beside, rule, lines })
 }
 
 /** Opens a close-up for the user, or closes all. One that is kept stays beside another of its kind. */
