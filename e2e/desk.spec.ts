@@ -1,6 +1,6 @@
 // Measures what only a browser knows about the desk: real sizes, cut text and covered labels.
 import { expect, type Page, test } from '@playwright/test'
-import { choose, minimal, Playground } from './page'
+import { choose, minimal, Playground, small } from './page'
 
 /** Runs in the page. */
 function brokenRules(): readonly string[] {
@@ -105,16 +105,16 @@ test('the picture and the terminal stay whole beside a workshop and a lesson', a
 
   await test.step("the user's drag takes room from the stage, until the panels change", async () => {
     const edge = page.getByRole('separator', { name: 'Panel width' })
-    const widthOfColumn = async () => (await page.locator('#editor-panel').boundingBox())?.width
+    const positionOfEdge = async () => (await edge.boundingBox())?.x
     await edge.hover()
     await page.mouse.down()
     await page.mouse.move(900, 200)
     await page.mouse.up()
-    await expect.poll(widthOfColumn).toBeGreaterThan(890)
+    await expect.poll(positionOfEdge).toBeGreaterThan(890)
     await page.getByTestId('terminal-toggle').click()
     await expect.poll(() => page.evaluate(brokenRules)).toEqual([])
     await page.getByTestId('terminal-toggle').click()
-    await expect.poll(widthOfColumn).toBeGreaterThan(890)
+    await expect.poll(positionOfEdge).toBeGreaterThan(890)
   })
 
   await test.step('a step about a file, and a slide', async () => {
@@ -131,4 +131,23 @@ test('the picture and the terminal stay whole beside a workshop and a lesson', a
     await expect(page.getByTestId('slide-question')).toBeVisible()
     await expectWholeDesk(page, 'slide')
   })
+})
+
+test('a low window gives the stage its whole height beside the editor and the terminal', async ({
+  page,
+}) => {
+  const playground = new Playground(page)
+  await page.setViewportSize({ width: 1366, height: 657 })
+  await playground.open('/', small)
+  await playground.deploy(3)
+  await page.getByTestId('terminal-toggle').click()
+  await expect(page.locator('.xterm')).toBeVisible()
+  await expectWholeDesk(page, 'typing')
+  const boxOf = (testId: string) => page.getByTestId(testId).boundingBox()
+  const terminal = await boxOf('terminal')
+
+  await playground.readyPods('web').first().dblclick()
+  await expect(page.getByTestId('close-up')).toBeVisible()
+  expect((await boxOf('graph'))?.height).toBeGreaterThan(260)
+  expect(await boxOf('terminal')).toEqual(terminal)
 })

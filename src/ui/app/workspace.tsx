@@ -97,7 +97,7 @@ export function Workspace() {
           min={TERMINAL_HEIGHT.min}
           max={row.y + row.height - STAGE_MIN.height}
           onResize={(terminalHeight) => {
-            setSizes({ terminalHeight })
+            setSizes({ terminalHeight, heightDraggedFor: row.key })
             browserSizeStore(page).setState({ isEnlarged: false })
           }}
         />

@@ -53,6 +53,8 @@ const SAVED = {
    */
   draggedFor: setting('', 'size.dragged'),
   terminalHeight: setting<number | undefined>(undefined, 'size.terminal'),
+  /** Like `draggedFor`, for the terminal's height. */
+  heightDraggedFor: setting('', 'size.heightDragged'),
   /** The ids of the palette's recent commands, newest first. */
   recentCommands: setting<readonly string[]>([], 'palette.recent'),
   /**

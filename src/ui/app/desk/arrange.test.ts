@@ -2,7 +2,8 @@ import { expect, it } from 'vitest'
 import { randomStream } from '../../../sim/random'
 import { overlaps, type Rect } from '../../base/rect'
 import { presenterTypeScale } from '../../session/view/presenter-mode'
-import { arrangeDesk, type DeskInput } from './arrange'
+import { arrangeDesk, chooseArrangement } from './arrange'
+import type { DeskInput } from './input'
 
 const SEEDS = 1_500
 
@@ -10,6 +11,7 @@ const SEEDS = 1_500
 const laptop: DeskInput = {
   width: 1366,
   height: 532,
+  windowHeight: 657,
   stageBarsHeight: 36,
   typeScale: 1,
   text: 'workshop',
@@ -17,10 +19,17 @@ const laptop: DeskInput = {
   shows: { tabs: true, terminal: true, browser: false },
   terminalUse: 'usual',
   isBrowserEnlarged: false,
+  hasCloseUp: false,
   needsStage: true,
   own: {},
 }
 const all = { tabs: true, terminal: true, browser: true }
+const typist: DeskInput = {
+  ...laptop,
+  text: undefined,
+  file: 'manifest',
+  open: ['manifest', 'terminal'],
+}
 
 function randomInput(seed: number): DeskInput {
   const random = randomStream(seed, 'desk')
@@ -29,10 +38,12 @@ function randomInput(seed: number): DeskInput {
   const height = pick([300, 515, random.between(300, 1400)])
   const [tabs, terminal, browser] = [random.chance(800), random.chance(600), random.chance(500)]
   const stored = random.between(240, 2000)
-  const panelWidths = { lesson: stored, writing: stored, presenter: stored }
+  const panelWidths = { lesson: stored, writing: stored, presenter: stored, terminal: stored }
+  const terminalHeight = random.between(96, 1200)
   const input: DeskInput = {
     ...laptop,
     width,
+    windowHeight: height + 125,
     stageBarsHeight: pick([0, 36, 68]),
     typeScale: pick([1, 1, presenterTypeScale(width, height)]),
     text: tabs ? pick([undefined, 'lesson', 'typing', 'writing', 'review', 'workshop']) : undefined,
@@ -41,7 +52,8 @@ function randomInput(seed: number): DeskInput {
     shows: { tabs, terminal, browser },
     terminalUse: pick(['usual', 'usual', 'typing', 'fullScreen']),
     isBrowserEnlarged: browser && random.chance(200),
-    own: pick([{}, { manifestWidth: stored, panelWidths }]),
+    hasCloseUp: random.chance(300),
+    own: pick([{}, { manifestWidth: stored, panelWidths, terminalHeight }]),
   }
   return { ...input, height: Math.max(height, arrangeDesk(input).heightMin) }
 }
@@ -53,6 +65,7 @@ function brokenRules(input: DeskInput): readonly string[] {
   const rects = Object.values(places) as Rect[]
   const picture = stage.height - input.stageBarsHeight
   const isExempt = width < 1280 || input.isBrowserEnlarged || input.terminalUse === 'fullScreen'
+  const terminalWidth = typeScale > 1 ? 422 * typeScale : input.hasCloseUp ? 640 : 667
   const rules = {
     'every shown panel has room':
       rects.filter((rect) => rect.width >= 240 && rect.height >= 50).length ===
@@ -62,14 +75,15 @@ function brokenRules(input: DeskInput): readonly string[] {
       rects.reduce((sum, one) => sum + one.width * one.height, 0) === width * height,
     'the picture keeps its size':
       isExempt || (stage.width >= 640 && picture >= 305 && stage.width * picture >= 240_000),
-    'the terminal keeps its columns':
-      !terminal || terminal.width >= (typeScale > 1 ? 422 * typeScale : 667),
+    'the terminal keeps its columns': !terminal || terminal.width >= terminalWidth,
+    'a close-up in a low window has the whole height':
+      isExempt || !input.hasCloseUp || input.windowHeight >= 860 || stage.height === height,
     'the least height is stable': arrangeDesk({ ...input, height: 2000 }).heightMin === heightMin,
   }
   return Object.entries(rules).flatMap(([rule, holds]) => (holds ? [] : rule))
 }
 
-it('keeps its rules for any window, mode, panels and stored widths', () => {
+it('keeps its rules for any window, mode, panels and stored sizes', () => {
   for (let seed = 1; seed <= SEEDS; seed += 1) {
     const input = randomInput(seed)
     expect(brokenRules(input), `seed ${seed}: ${JSON.stringify(input)}`).toEqual([])
@@ -108,6 +122,37 @@ it('lets a dragged width take from the stage only with the panels that it was dr
   const own = { panelWidths: { workshop: 900 }, draggedFor: arrangeDesk(alone).column!.key }
   expect(arrangeDesk({ ...alone, own }).column?.width).toBe(900)
   expect(brokenRules({ ...laptop, own })).toEqual([])
+})
+
+it.each<[string, Partial<DeskInput>, ReturnType<typeof chooseArrangement>]>([
+  ['a low window', {}, 'tallStage'],
+  ['a tall window', { windowHeight: 950, hasCloseUp: true }, 'wideRow'],
+  ['no room for 80 columns beside the stage', { width: 1280 }, 'wideRow'],
+  ['a close-up there', { width: 1280, hasCloseUp: true }, 'tallStage'],
+  ['instructions', { text: 'lesson' }, 'tallColumn'],
+  ['instructions and a close-up', { text: 'lesson', hasCloseUp: true }, 'tallStage'],
+  ['presenter mode', { width: 1280, typeScale: 1.5 }, 'tallStage'],
+])("chooses the terminal's place for %s", (_, changes, arrangement) => {
+  expect(chooseArrangement({ ...typist, ...changes })).toBe(arrangement)
+})
+
+it('keeps the editor above the terminal of a low window, and moves nothing for a close-up', () => {
+  const { places } = arrangeDesk(typist)
+  expect(places).toMatchObject({
+    stage: { width: 698, height: 532 },
+    tabs: { width: 668, height: 352 },
+  })
+  expect(arrangeDesk({ ...typist, hasCloseUp: true }).places).toEqual(places)
+  expect(arrangeDesk({ ...typist, shows: all }).places.browser).toMatchObject({ y: 0, height: 352 })
+})
+
+it.each([
+  [laptop, 191],
+  [typist, 272],
+])('lets a dragged height yield in another window (%#)', (desk, yielded) => {
+  const own = { terminalHeight: 400, heightDraggedFor: arrangeDesk(desk).row!.key }
+  expect(arrangeDesk({ ...desk, own }).row?.height).toBe(400)
+  expect(arrangeDesk({ ...desk, own, windowHeight: 658 }).row?.height).toBe(yielded)
 })
 
 it("shows two of a workshop's text, its terminal and the stage on a phone", () => {

@@ -5,12 +5,16 @@ import type { Settings } from '../../base/saved-data'
 /** What the picture keeps in a window of `WINDOW_MIN` or larger. */
 export const PICTURE_MIN = { width: 640, height: 305, area: 240_000 } as const
 export const WINDOW_MIN = { width: 1280, height: 640 } as const
+/** In a lower window, a close-up and a terminal below it would leave the picture too little. */
+export const LOW_WINDOW_HEIGHT = 860
 /** What the user's own drag leaves of the stage. */
 export const STAGE_MIN = { width: 320, height: 115 } as const
 export const COLUMN_WIDTH_MIN = { dragged: 240, normal: 320, presenter: 380, double: 700 } as const
 export const EDITOR_WIDTH_MIN = 380
+/** What a height that was dragged in another window leaves of the tabs above the terminal. */
+export const TABS_HEIGHT_MIN = 260
 /** 80 columns of up to 8 px with font hinting, and 56 of presenter mode's type before its zoom. */
-export const TERMINAL_WIDTH_MIN = { normal: 668, presenter: 424 } as const
+const TERMINAL_WIDTH_MIN = { normal: 668, presenter: 424 } as const
 export const TERMINAL_HEIGHT = { min: 96, usual: 180 } as const
 export const BROWSER_WIDTH_MIN = 310
 
@@ -27,6 +31,8 @@ const COLUMN_WIDTHS = {
   workshop: [380, 0.28, 560],
   review: [340, 0.5, 900],
   presenter: [380, 1 / 3, 1600],
+  // The terminal is in the column, below the editor or the instructions.
+  terminal: [TERMINAL_WIDTH_MIN.normal, 0.42, 860],
   // In these two, the instructions stand beside the editor.
   writing: [780, 0.54, 1140],
   scripting: [860, 0.58, 1220],
@@ -40,12 +46,16 @@ export const OWN_SIZES = [
   'panelWidths',
   'draggedFor',
   'terminalHeight',
+  'heightDraggedFor',
 ] as const
 export type OwnSizes = Partial<Pick<Settings, (typeof OWN_SIZES)[number]>>
 
 /** `min` wins over `max`. */
 export const clamp = (min: number, value: number, max: number): number =>
   Math.round(Math.max(min, Math.min(value, max)))
+
+export const terminalWidthMin = (typeScale: number): number =>
+  Math.ceil(TERMINAL_WIDTH_MIN[typeScale > 1 ? 'presenter' : 'normal'] * typeScale)
 
 /** The user's own width for this work, or else the default. */
 export function wantedWidth(work: Work, windowWidth: number, own: OwnSizes): number {

@@ -43,6 +43,7 @@ export function useDesk(height: number, stageHeadHeight: number): Desk {
   return arrangeDesk({
     width: useWindowWidth(),
     height: Math.floor(height),
+    windowHeight: innerHeight,
     stageBarsHeight: Math.ceil(stageHeadHeight + stripHeight),
     typeScale,
     text: open.includes('lesson') ? text : undefined,
@@ -55,6 +56,7 @@ export function useDesk(height: number, stageHeadHeight: number): Desk {
     },
     terminalUse: isFullScreen ? 'fullScreen' : needsRows ? 'typing' : 'usual',
     isBrowserEnlarged: browserSizeStore.use((state) => state.isEnlarged) && browser,
+    hasCloseUp,
     needsStage: lesson.isOpen || isWorkshop || (tab === 'follow' && isStepping),
     own: ownSizesStore.use(),
   })
