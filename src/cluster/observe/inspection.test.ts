@@ -93,6 +93,19 @@ describe('inspecting a pod', () => {
     expect(c.now).toBeLessThan(nextAt + seconds(1))
   })
 
+  it("keeps a probe's results and the log's last line between a container's runs", () => {
+    const c = scenario({ masters: 1, workers: 1 })
+    c.boot()
+    const command = ['sh', '-c', 'touch /ok; sleep 3; rm /ok; sleep 2; echo bye; exit 1']
+    const readinessProbe = { exec: { command: ['cat', '/ok'] }, periodSeconds: 1 }
+    c.apply(podOf('brief', { command, readinessProbe }))
+    c.until('it backs off', () => main(c, 'brief')?.backOffUntil !== undefined, minutes(2))
+    const { probes, lastLine, image, usage } = main(c, 'brief')!
+    expect(probes[0]!.history!.successBits.toString(2)).toMatch(/^1+0+1+0+$/)
+    expect(probes[0]!.history!.lastFailure).toContain('No such file')
+    expect([lastLine, image?.cmd, usage]).toEqual(['bye', ['sh'], undefined])
+  })
+
   it.each<[string, object]>([
     ['a crash', { command: ['sh', '-c', 'exit 1'] }],
     ['a failed image pull', { image: 'registry.invalid/none:1' }],

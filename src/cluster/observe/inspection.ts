@@ -140,11 +140,13 @@ function containersAt({ machine, uid }: PodLocation): readonly ContainerInspecti
     .pods.find((pod) => pod.uid === uid)
   return containers.map((container) => {
     const { source, lastOutput } = diagnoses?.get(container.name) ?? {}
-    const { throttling } = stats?.containers.find(({ name }) => name === container.name) ?? {}
-    const throttledPercent = Math.round(throttling?.recentPercent ?? 0)
+    const used = stats?.containers.find(({ name }) => name === container.name)
+    const throttledPercent = Math.round(used?.throttling.recentPercent ?? 0)
     const running = runtimeOf(machine)?.runningContainer(uid, container.name)
     return {
       ...container,
+      ...runtimeOf(machine)?.describeLatestRun(uid, container.name),
+      ...(used && { usage: { cpu: Math.round(used.cpuMillis), memory: used.workingSetBytes } }),
       ...(lastOutput && { lastOutput }),
       ...(running && { contents: contentsOf(machine, running) }),
       ...(source && { source }),

@@ -247,6 +247,18 @@ export interface ContainerInspection {
   readonly source?: 'described' | 'guessed'
   /** The last log lines of its latest run. Undefined unless that run has ended with an error. */
   readonly lastOutput?: string
+  /** The last log line of its latest run. Undefined if none has been written. */
+  readonly lastLine?: string | undefined
+  /** The image's instructions. Undefined before the first run, and if the image isn't simulated. */
+  readonly image?:
+    | {
+        readonly entrypoint: readonly string[]
+        readonly cmd: readonly string[]
+        readonly stopSignal: string
+      }
+    | undefined
+  /** Its use in millicores and bytes. Undefined unless it runs. */
+  readonly usage?: { readonly cpu: number; readonly memory: number }
   /** Undefined unless the container really runs, whatever the API reports. */
   readonly contents?: {
     /** The ports that its programs listen on, such as `80` or `53/udp`. */
@@ -293,6 +305,14 @@ export interface ProbeInspection {
   readonly streak: number
   readonly passing: boolean
   readonly threshold: number
+  /** Its results in all runs of the container. Undefined before the first. */
+  readonly history?: {
+    readonly count: number
+    /** A bit for each of the latest 32 results, set for a success. The lowest is the newest. */
+    readonly successBits: number
+    /** The message of the latest failure. Undefined if there was none. */
+    readonly lastFailure: string | undefined
+  }
 }
 
 export interface SchedulingDecision {

@@ -31,6 +31,15 @@ export function diagnose(
   }
 }
 
+/** What the close-up of a pod shows about a container's run. */
+export function describeRun(status: ContainerStatus, shim: Shim, images: ImageStore) {
+  const image = shim.container(status.id)?.image ?? images.manifest(status.config.image)?.image
+  const lastLine = shim.logs.lastLine(status.id)
+  if (!image || image.isStandIn || sourceOf(status, shim, images)) return { lastLine }
+  const { entrypoint, cmd, stopSignal = 'SIGTERM' } = image
+  return { lastLine, image: { entrypoint, cmd, stopSignal } }
+}
+
 function sourceOf(
   { id, config, guessed }: ContainerStatus,
   shim: Shim,

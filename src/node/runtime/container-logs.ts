@@ -117,6 +117,12 @@ export class ContainerLogs {
     return lines.map(({ text }) => text.slice(0, tailLineLengthMax)).join('\n')
   }
 
+  /** Returns the last line that isn't blank, without running a deferred startup. */
+  lastLine(id: string): string | undefined {
+    const line = this.#files.get(id)?.findLast(({ text }) => text.trim() !== '')
+    return line?.text.slice(0, tailLineLengthMax)
+  }
+
   /** Returns the size of a container's log files, without running a deferred startup. */
   bytesOf(id: string): number {
     return truncatedLogs(this.#env.host).bytesOf(id) + sizeOnDisk(this.#files.get(id) ?? [])

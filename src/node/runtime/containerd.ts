@@ -8,7 +8,7 @@ import type { PortService } from '../../userland/net/network'
 import type { CompletionContext } from '../../userland/shell/language/typing/completion-context'
 import { AttachedSandbox } from './attached-sandbox'
 import type { RunningContainer } from './container'
-import { type ContainerDiagnosis, diagnose } from './container-diagnosis'
+import { type ContainerDiagnosis, describeRun, diagnose } from './container-diagnosis'
 import { ContainerRecords } from './container-records'
 import type { ContainerExit } from './container-state'
 import { resolveContainerUser } from './container-user'
@@ -217,6 +217,12 @@ export class Containerd implements Process, Cri {
   diagnosePod(podUid: string, state?: 'exited'): ReadonlyMap<string, ContainerDiagnosis> {
     const runs = this.#records.pod(podUid).containers.filter((one) => !state || one.state === state)
     return new Map(runs.map((one) => [one.config.name, diagnose(one, this.#shim, this.#images)]))
+  }
+
+  /** Describes a container's latest run for the lab. Undefined if it has had none. */
+  describeLatestRun(podUid: string, name: string): ReturnType<typeof describeRun> | undefined {
+    const run = this.#records.pod(podUid).containers.findLast(({ config }) => config.name === name)
+    return run && describeRun(run, this.#shim, this.#images)
   }
 
   runPodSandbox(config: SandboxConfig): Future<CriResult<SandboxStatus>> {

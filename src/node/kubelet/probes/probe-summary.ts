@@ -28,6 +28,17 @@ export interface ProbeSummary {
   readonly passing: boolean
   /** The probe's `successThreshold` while it is passing, and its `failureThreshold` otherwise. */
   readonly threshold: number
+  /** Undefined before the first result. */
+  readonly history?: ProbeHistory
+}
+
+/** A probe's results in all runs of its container. The real kubelet keeps none. */
+export interface ProbeHistory {
+  readonly count: number
+  /** A bit for each of the latest 32 results, set for a success. The lowest is the newest. */
+  readonly successBits: number
+  /** The message of the latest failure. Undefined if there was none. */
+  readonly lastFailure: string | undefined
 }
 
 /** The probes and back-off of one container, as the lab reports them. */

@@ -3,7 +3,12 @@ import type { Clock, Timer } from '../../../sim/process'
 import { type Micros, seconds } from '../../../sim/time'
 import type { ContainerTarget } from './http-get'
 import { type ProbeOutcome, runProbe } from './probe-handler'
-import { type ProbeKind, type ProbeSummary, summarizeProbe } from './probe-summary'
+import {
+  type ProbeHistory,
+  type ProbeKind,
+  type ProbeSummary,
+  summarizeProbe,
+} from './probe-summary'
 
 /**
  * How long a probe reuses a success that the server still confirms. The control plane gets ten probes
@@ -58,6 +63,7 @@ export class ProbeWorker {
   #hasContainerStarted = false
   #isPassing: boolean | undefined
   #streak: ProbeStreak | undefined
+  #history: ProbeHistory | undefined
   #isProbing = false
   #isStopped = false
   /** The last outcome that a probe of this target really had. */
@@ -87,11 +93,12 @@ export class ProbeWorker {
   get summary(): ProbeSummary {
     const runs = this.#target?.status.state === 'running'
     const hasRun = runs && this.#last !== undefined
-    return summarizeProbe(this.container, [this.kind, this.#probe], {
+    const summary = summarizeProbe(this.container, [this.kind, this.#probe], {
       nextAt: runs && this.#timer ? this.#timerAt : undefined,
       hasRun,
       streak: hasRun ? this.#streak : undefined,
     })
+    return this.#history ? { ...summary, history: this.#history } : summary
   }
 
   /**
@@ -214,6 +221,11 @@ export class ProbeWorker {
     if (result === 'warning') listener.onWarning(container, `${kind} probe warning: ${message}`)
     const ok = result !== 'failure'
     this.#streak = { ok, length: this.#streak?.ok === ok ? this.#streak.length + 1 : 1 }
+    this.#history = {
+      count: (this.#history?.count ?? 0) + 1,
+      successBits: ((this.#history?.successBits ?? 0) << 1) | Number(ok),
+      lastFailure: ok ? this.#history?.lastFailure : message,
+    }
     if (!ok) listener.onFailure(container, `${kind} probe failed: ${message}`)
     if (!this.#hasReachedThreshold || this.#isPassing === ok) return
     this.#isPassing = ok
