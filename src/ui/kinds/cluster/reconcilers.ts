@@ -6,6 +6,7 @@ import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '../../../ap
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import type { CronJob, Job } from '../../../api/generated/batch-v1'
 import type { Node, PersistentVolumeClaim, Pod } from '../../../api/generated/core-v1'
+import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
 import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../../api/object'
@@ -46,6 +47,7 @@ interface Reconciler {
 const RECONCILERS: { readonly [groupAndKind: string]: Reconciler } = {
   '/Node': { actor: 'node-controller', compare: nodeState },
   '/PersistentVolumeClaim': { actor: 'persistentvolume-controller', compare: claimState },
+  '/ReplicationController': { actor: 'replication-controller', compare: replicaSetState },
   'apps/DaemonSet': { actor: 'daemonset-controller', compare: daemonSetState },
   'apps/Deployment': { actor: 'deployment-controller', compare: deploymentState },
   'apps/ReplicaSet': { actor: 'replicaset-controller', compare: replicaSetState },
@@ -56,6 +58,7 @@ const RECONCILERS: { readonly [groupAndKind: string]: Reconciler } = {
   },
   'batch/CronJob': { actor: 'cronjob-controller', compare: cronJobState },
   'batch/Job': { actor: 'job-controller', compare: jobState },
+  'policy/PodDisruptionBudget': { actor: 'disruption-controller', compare: budgetState },
 }
 
 /** Undefined for other kinds, and for an object that isn't stored. */
@@ -72,7 +75,7 @@ export function scaleTargetOf(session: Session, { spec, metadata }: HorizontalPo
 type Workload = Deployment | ReplicaSet | StatefulSet | DaemonSet
 
 const imageOf = ({ spec }: Workload) => shortImage(imagesOf(spec.template)[0] ?? '')
-const isActive = (pod: Pod) => !pod.metadata.deletionTimestamp && !isPodTerminal(pod)
+export const isActive = (pod: Pod) => !pod.metadata.deletionTimestamp && !isPodTerminal(pod)
 const podsOf = (session: Session, owner: KubeObject) =>
   ownedDirectly(session, owner).filter((object): object is Pod => object.kind === 'Pod')
 
@@ -196,6 +199,15 @@ function autoscalerState(
       `with ${formatCount(last.currentReplicas, 'replica')}`,
     ],
     isClosed: current === undefined ? undefined : isSettled,
+  }
+}
+
+function budgetState({ status }: PodDisruptionBudget): ComparedState {
+  const { desiredHealthy = 0, currentHealthy = 0 } = status ?? {}
+  return {
+    wanted: [`${desiredHealthy} or more`, 'healthy pods'],
+    seen: [`${currentHealthy}`, 'healthy'],
+    isClosed: currentHealthy >= desiredHealthy,
   }
 }
 

@@ -69,6 +69,7 @@ export function tableOf(
   const tables: { readonly [name: string]: unknown } = {
     '/nodes': cluster.nodes,
     '/pods': cluster.pods,
+    '/replicationcontrollers': cluster.replicationControllers,
     '/services': cluster.services,
     '/persistentvolumeclaims': cluster.persistentVolumeClaims,
     '/events': cluster.events,

@@ -55,7 +55,11 @@ export function podUseOf(pod: Pod, sample: Sample | undefined): PodUse | undefin
   }
 }
 
-function containerUse({ status }: Pod, { name, resources }: Container, usage: Usage): ContainerUse {
+export function containerUse(
+  { status }: Pod,
+  { name, resources }: Container,
+  usage: Usage,
+): ContainerUse {
   // During a resize, the status has the values that apply.
   const statuses = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])]
   const actual = statuses.find((one) => one.name === name)?.resources ?? resources

@@ -167,7 +167,7 @@ function total(sets: readonly ReplicaSet[], of: (set: ReplicaSet) => number): nu
  * Resolves `maxSurge` and `maxUnavailable` to pod counts, like the Deployment controller's
  * `ResolveFenceposts`.
  */
-function fenceposts({ spec }: Deployment, desired: number) {
+export function fenceposts({ spec }: Deployment, desired: number) {
   const { maxSurge = '25%', maxUnavailable = '25%' } = spec?.strategy?.rollingUpdate ?? {}
   const surge = scaledValue(maxSurge, desired, 'up') ?? 0
   const unavailable = scaledValue(maxUnavailable, desired, 'down') ?? 0

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import type { PodInspection } from '../../../lab/inspections/inspection'
 import type { CloseUp } from '../../../lab/lessons/stage-direction'
 import { renderPage } from '../../../testing/page/page'
+import { setExercise } from '../../session/teaching/spoilers'
 import { openCloseUp } from '../../session/view/direction-state'
 
 async function start(kind: CloseUp['kind']) {
@@ -54,6 +55,33 @@ it('shows what each controller compares and did, and the real pods while one is 
   await run('kubectl autoscale deploy web --max=2')
   await open('hpa', 'web', '1 to 2')
   expect(page.texts('seen')).toEqual(['4 replicas', '4'])
+})
+
+it('marks the replicas of a ReplicationController, and a field of its template', async () => {
+  const { page, run } = await start('controller')
+  const objects = { type: 'objects', resource: 'rc', name: 'old' } as const
+  const lit = () => page.text('close-up-figure')
+  await page.apply(`
+apiVersion: v1
+kind: ReplicationController
+metadata: {name: old}
+spec:
+  replicas: 2
+  template:
+    metadata: {labels: {app: old}}
+    spec: {containers: [{name: web, image: nginx, args: [nginx, -g, daemon off;]}]}`)
+  await page.advance('20s')
+  openCloseUp(page.owner, { kind: 'controller', objects, mark: { part: 'replicas' } })
+  await page.shows(() => expect(lit()).toMatch(/replicas: 2.*Ready 2 of 2/))
+  expect(page.texts('loop-action')).toEqual([expect.stringContaining('Created 2 pods')])
+
+  openCloseUp(page.owner, { kind: 'pod', objects, mark: { part: 'command', container: 'web' } })
+  await page.shows(() => expect(lit()).toContain('Main process /docker-entrypoint.sh nginx -g'))
+  await run('kubectl scale rc old --replicas=0')
+  await page.shows(() => expect(page.text('close-up')).toMatch(/No pod.*Scaled to 0.*args: nginx/))
+  setExercise(page.owner, 0)
+  await page.wait()
+  expect(page.text('close-up')).not.toMatch(/Scaled to 0|when this process exits/)
 })
 
 it("shows the scheduler's reasons and scores, and the pods that it skips", async () => {

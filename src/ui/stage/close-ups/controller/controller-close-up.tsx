@@ -25,6 +25,7 @@ import { useScript } from '../script/replicas'
 import { ScriptCloseUp } from '../script/script-close-up'
 import { LoopDiagram } from './loop-diagram'
 import { chainOf, isAutoscaler, loopsOf } from './loops'
+import { MarkedField } from './marked-field'
 
 const choicesOf = perSession(({ cluster }) => {
   const workloads = [
@@ -36,6 +37,7 @@ const choicesOf = perSession(({ cluster }) => {
   const tables = [
     ...workloads,
     cluster.replicaSets,
+    cluster.replicationControllers,
     cluster.jobs,
     cluster.horizontalPodAutoscalers,
     cluster.customObjects,
@@ -136,6 +138,9 @@ function BuiltInControllers({ closeUp }: { readonly closeUp: CloseUp }) {
         </Empty>
       ) : (
         <div className="loops">
+          {closeUp.mark && object && (
+            <MarkedField object={object} mark={closeUp.mark} report={report} />
+          )}
           {first &&
             loops.map((loop) => <LoopDiagram key={`${loop.actor} ${loop.name}`} loop={loop} />)}
         </div>

@@ -2,11 +2,11 @@ import { Container, File, FileX, Folder, RotateCw } from 'lucide-react'
 import { shortImage } from '../../../../lab/explanations/pod-names'
 import type { ProbeInspection } from '../../../../lab/inspections/inspection'
 import { formatCount } from '../../../base/words'
-import { ToneIcon } from '../../../marks/tone-icon'
+import { Results } from '../figure'
 import { Box, Status } from '../parts'
-import type { ContainerModel } from './pod-model'
+import { type ContainerModel, latestResults } from './pod-model'
 
-const PROBE_MARKS_MAX = 3
+const PROBE_MARKS_MAX = 5
 
 interface Props {
   readonly model: ContainerModel
@@ -15,7 +15,7 @@ interface Props {
 }
 
 export function ContainerBox({ model, hasFiles }: Props) {
-  const { container, role, tone, word, restarts, lastEnd, probes, mounts, contents } = model
+  const { container, role, tone, word, restarts, probes, mounts, contents } = model
   const isRunning = model.startedAt !== undefined
   return (
     <li className="cu-container" data-testid="close-up-container" data-name={container.name}>
@@ -36,20 +36,7 @@ export function ContainerBox({ model, hasFiles }: Props) {
         </p>
         {(restarts > 0 || probes.length > 0) && (
           <p className="cu-checks">
-            {restarts > 0 && (
-              <b key={restarts} className="cu-tag cu-new text-amber">
-                <RotateCw aria-hidden />
-                {formatCount(restarts, 'restart')}
-                {lastEnd && (
-                  <small className="cu-wide">
-                    after{' '}
-                    {lastEnd.reason === 'OOMKilled'
-                      ? lastEnd.reason
-                      : `exit code ${lastEnd.exitCode}`}
-                  </small>
-                )}
-              </b>
-            )}
+            <Restarts model={model} />
             {probes.map((probe) => (
               <Probe key={probe.type} probe={probe} />
             ))}
@@ -84,21 +71,29 @@ export function ContainerBox({ model, hasFiles }: Props) {
   )
 }
 
-/** A probe with a mark for each of its latest equal results. Each new result pops in. */
+export function Restarts({ model: { restarts, lastEnd } }: Pick<Props, 'model'>) {
+  if (restarts === 0) return null
+  return (
+    <b key={restarts} className="cu-tag cu-new text-amber">
+      <RotateCw aria-hidden />
+      {formatCount(restarts, 'restart')}
+      {lastEnd && (
+        <small className="cu-wide">
+          after {lastEnd.reason === 'OOMKilled' ? lastEnd.reason : `exit code ${lastEnd.exitCode}`}
+        </small>
+      )}
+    </b>
+  )
+}
+
 function Probe({ probe }: { readonly probe: ProbeInspection }) {
   const { type, check, streak, passing, threshold } = probe
-  const count = Math.min(streak, PROBE_MARKS_MAX)
-  const results = Array.from({ length: count }, (_, index) => streak - count + index)
   const failure = streak < threshold ? `failed ${streak} of ${threshold}` : 'fails'
   return (
     <span className="cu-tag" title={check}>
       {type} <span className="cu-wide">probe </span>
+      <Results results={latestResults(probe, PROBE_MARKS_MAX)} />
       {streak === 0 && <small>waits</small>}
-      {results.map((result) => (
-        <span key={`${passing} ${result}`} className="cu-probe-mark cu-new">
-          <ToneIcon tone={passing ? 'green' : 'red'} />
-        </span>
-      ))}
       {streak > 0 && (
         <b className={passing ? 'sr-only' : 'text-red'}>{passing ? 'passes' : failure}</b>
       )}

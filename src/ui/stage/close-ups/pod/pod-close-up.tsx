@@ -2,9 +2,13 @@ import './pod.css'
 import { HardDrive, Network } from 'lucide-react'
 import { type CSSProperties, useMemo, useSyncExternalStore } from 'react'
 import type { Pod } from '../../../../api/generated/core-v1'
-import { keyOf } from '../../../../api/object'
-import type { CloseUp } from '../../../../lab/lessons/stage-direction'
+import { type KubeObject, keyOf } from '../../../../api/object'
+import { longText } from '../../../../lab/diagnosis/text'
+import type { CloseUp, Mark } from '../../../../lab/lessons/stage-direction'
+import { statusWithoutRelated } from '../../../kinds/built-in-kinds'
+import { diagnosisOf, entryFor } from '../../../kinds/cluster/diagnosis'
 import { useTargetPods } from '../../../kinds/cluster/target-pods'
+import { useTargetObjects } from '../../../kinds/cluster/targets'
 import { componentProcess } from '../../../kinds/machine/component-catalog'
 import { mostActivePod } from '../../../kinds/pod/activity'
 import { podAddresses } from '../../../kinds/pod/names'
@@ -16,30 +20,87 @@ import { podMarks } from '../../../marks/mark'
 import { usePodInspection } from '../../../session/engine/use-inspection'
 import { subjectOf } from '../../../session/objects/object-path'
 import { useSession } from '../../../session/owners/contexts'
-import { useAll, useValue } from '../../../session/sources/hooks'
-import { hidesMachineFaults, spoilersStore } from '../../../session/teaching/spoilers'
+import { useAll, useLab, useValue } from '../../../session/sources/hooks'
+import {
+  hidesExplanations,
+  hidesMachineFaults,
+  spoilersStore,
+} from '../../../session/teaching/spoilers'
 import { usePodView } from '../../pods/pod-hooks'
 import { LastKnown, Missing, ObjectChooser } from '../object-parts'
 import { Box, Heading, Status } from '../parts'
 import { ContainerBox, Files } from './container-box'
-import { layOutPod, podModel } from './pod-model'
+import { MarkedPod } from './marked-pod'
+import { hasMarkedPart, layOutPod, type PodModel, podModel, templatePod } from './pod-model'
 
-/** A pod from the inside: its address, its containers, and the volumes that they mount. */
+/**
+ * A pod from the inside: its address, its containers, and the volumes that they mount. With a mark,
+ * the marked field gets the room.
+ */
 export default function PodCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
-  const pods = useTargetPods(closeUp.objects)
+  const { objects, mark } = closeUp
+  const pods = useTargetPods(objects)
+  const workload = useTargetObjects(objects).findLast(({ kind }) => kind !== 'Pod')
   const offMachines = useValue(offMachinesOf(useSession()))
-  const pod = useMemo(() => mostActivePod(pods, offMachines), [pods, offMachines])
+  const pod = useMemo(() => {
+    const marked = pods.filter((one) => hasMarkedPart(one, mark))
+    return mostActivePod(marked.length > 0 ? marked : pods, offMachines)
+  }, [pods, mark, offMachines])
   const found = usePodView(pod ? keyOf(pod) : '')
-  return found ? <PodDiagram {...found} /> : <Missing noun="pod" target={closeUp.objects} />
+  const template = workload && templatePod(workload)
+  if (found) return <LivePod {...found} mark={mark} template={template} />
+  if (!template) return <Missing noun="pod" target={objects} />
+  return <Template workload={workload} pod={template} mark={mark} />
 }
 
-function gridOf(widths: readonly number[]): CSSProperties {
-  return { gridTemplateColumns: widths.map((width) => `${width}fr`).join(' ') }
+interface TemplateProps {
+  readonly workload: KubeObject
+  readonly pod: Pod
+  readonly mark: Mark | undefined
 }
 
-function PodDiagram({ pod, view }: { readonly pod: Pod; readonly view: PodView }) {
+/** The template of a workload that has no pod, and the reason. */
+function Template({ workload, pod, mark }: TemplateProps) {
+  const diagnosis = useValue(diagnosisOf(useSession()))
+  const isHidden = spoilersStore.use(hidesExplanations)
+  const reason = useLab(
+    (lab) => {
+      const entry = entryFor(diagnosis, workload)
+      const cause = entry?.state === 'stuck' && longText(entry, lab?.time ?? 0)
+      return cause || statusWithoutRelated(workload, lab?.epochMs ?? 0).sentence
+    },
+    [diagnosis, workload],
+  )
+  const model = podModel(pod)
+  const note = isHidden ? undefined : reason
+  return (
+    <>
+      <Heading title="Pod template" cards={[subjectOf(workload)]}>
+        <b className="truncate">{workload.metadata.name}</b>
+        <Status tone="grey">No pod</Status>
+        {!mark && <small className="truncate">{note}</small>}
+        <LastKnown />
+      </Heading>
+      {mark ? (
+        <MarkedPod {...{ pod, model, mark, note }} />
+      ) : (
+        <PodDiagram pod={pod} model={model} />
+      )}
+    </>
+  )
+}
+
+interface LivePodProps {
+  readonly pod: Pod
+  readonly view: PodView
+  readonly mark: Mark | undefined
+  /** Undefined unless the close-up is about the pod's workload. */
+  readonly template: Pod | undefined
+}
+
+function LivePod({ pod, view, mark, template }: LivePodProps) {
   const { cluster, lab } = useSession()
-  const { nodeName = '', hostNetwork } = pod.spec ?? {}
+  const { nodeName = '' } = pod.spec ?? {}
   const inspection = usePodInspection(pod.metadata.namespace ?? '', pod.metadata.name)
   const isHidden = spoilersStore.use(hidesMachineFaults)
   const isKubeletDown = useSyncExternalStore(lab.subscribe, () => {
@@ -50,15 +111,10 @@ function PodDiagram({ pod, view }: { readonly pod: Pod; readonly view: PodView }
   const isOff = view.state === 'off'
   const fault = isOff ? 'off' : isKubeletDown ? 'no kubelet' : undefined
   const model = podModel(pod, isHidden ? undefined : inspection, fault)
-  const { containers, volumes } = model
-  const addresses = podAddresses(pod).join(', ')
   const hue = useHue('workloads', workloadKeyOf(pod))
   const pods = useAll(cluster.pods)
-  const { containerWidths, volumeWidths, path } = layOutPod(model)
-  const hasFiles = volumes.length > 0 || containers.some(({ contents }) => contents?.changes.length)
-  const columns = Math.max(containers.length, volumes.length)
   return (
-    <div className="cu-pod" style={{ '--columns': columns } as CSSProperties}>
+    <>
       <Heading hue={hue} isOff={isOff} cards={[subjectOf(pod), { kind: 'machine', key: nodeName }]}>
         <ObjectChooser kind="pod" chosen={pod} objects={pods} />
         <Status tone={podMarks[view.state].tone}>{view.word}</Status>
@@ -71,6 +127,34 @@ function PodDiagram({ pod, view }: { readonly pod: Pod; readonly view: PodView }
         {fault && <Status tone="red">{isOff ? `${nodeName} is off` : 'kubelet is down'}</Status>}
         <LastKnown />
       </Heading>
+      {mark ? (
+        <MarkedPod {...{ pod, model, mark, template }} />
+      ) : (
+        <PodDiagram pod={pod} model={model} isOff={isOff} />
+      )}
+    </>
+  )
+}
+
+function gridOf(widths: readonly number[]): CSSProperties {
+  return { gridTemplateColumns: widths.map((width) => `${width}fr`).join(' ') }
+}
+
+interface DiagramProps {
+  readonly pod: Pod
+  readonly model: PodModel
+  readonly isOff?: boolean
+}
+
+function PodDiagram({ pod, model, isOff }: DiagramProps) {
+  const { hostNetwork } = pod.spec ?? {}
+  const { containers, volumes } = model
+  const addresses = podAddresses(pod).join(', ')
+  const { containerWidths, volumeWidths, path } = layOutPod(model)
+  const hasFiles = volumes.length > 0 || containers.some(({ contents }) => contents?.changes.length)
+  const columns = Math.max(containers.length, volumes.length)
+  return (
+    <div className="cu-pod" style={{ '--columns': columns } as CSSProperties}>
       <Box className="cu-address" look={addresses && !isOff ? undefined : 'absent'}>
         <Network aria-hidden />
         {addresses ? `${hostNetwork ? "Node's " : ''}IP address ` : 'No IP address reported'}

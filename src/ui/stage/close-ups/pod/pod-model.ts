@@ -1,16 +1,22 @@
 // What the close-up of a pod draws: its API object, combined with what runs on its machine.
 import type { Pod, Volume, VolumeMount } from '../../../../api/generated/core-v1'
+import type { KubeObject } from '../../../../api/object'
+import { templateOf } from '../../../../explain/references/pod-template'
 import type {
   ContainerInspection,
   PodInspection,
   ProbeInspection,
 } from '../../../../lab/inspections/inspection'
+import type { Mark } from '../../../../lab/lessons/stage-direction'
+import type { Result } from '../../../kinds/field-figure'
 import { type ContainerView, containerViews } from '../../../kinds/pod/container-view'
 
 export interface ContainerModel extends Omit<ContainerView, 'probes'> {
   readonly probes: readonly ProbeInspection[]
   readonly mounts: readonly VolumeMount[]
   readonly contents: ContainerInspection['contents']
+  /** Undefined unless a simulated machine has the container. */
+  readonly actual: ContainerInspection | undefined
 }
 
 export interface VolumeModel {
@@ -41,14 +47,31 @@ function sourceOf(volume: Volume): Pick<VolumeModel, 'kind' | 'source'> {
   return { kind: Object.keys(volume).find((key) => key !== 'name') ?? '', source: hostPath?.path }
 }
 
+/** Returns a workload's template as a pod without a UID. Undefined for other kinds. */
+export function templatePod(workload: KubeObject): Pod | undefined {
+  const { name, namespace } = workload.metadata
+  const spec = templateOf(workload)?.spec
+  return spec && ({ metadata: { name, namespace }, spec, status: {} } as Pod)
+}
+
+/** False for a pod from an earlier template that lacks the marked container or volume. */
+export function hasMarkedPart({ spec }: Pod, mark: Mark | undefined): boolean {
+  const has = (items: readonly { readonly name: string }[], wanted: string | undefined) =>
+    wanted === undefined || items.some(({ name }) => name === wanted)
+  const { initContainers = [], containers, volumes = [] } = spec
+  return has([...initContainers, ...containers], mark?.container) && has(volumes, mark?.item)
+}
+
+/** A `pod` without a UID stands for a template. */
 export function podModel(pod: Pod, inspection?: PodInspection, fault?: MachineFault): PodModel {
   const containers = containerViews(pod).map((view): ContainerModel => {
     const { name, volumeMounts = [] } = view.container
     const actual = inspection?.containers.find((each) => each.name === name)
     const contents = actual?.contents
     const mounts = volumeMounts.filter((mount) => !isTokenVolume(mount.name))
-    const model = { ...view, mounts, contents, probes: actual?.contents ? actual.probes : [] }
+    const model = { ...view, mounts, contents, actual, probes: actual?.probes ?? [] }
     const stopped = { ...model, startedAt: undefined }
+    if (!pod.metadata.uid) return { ...stopped, tone: 'grey', word: 'Not created' }
     if (fault === 'off' && view.exitCode === undefined)
       return { ...stopped, tone: 'grey', word: 'Off' }
     if (fault && view.startedAt && actual && !contents)
@@ -73,6 +96,13 @@ export function podModel(pod: Pod, inspection?: PodInspection, fault?: MachineFa
       return { name: volume.name, ...sourceOf(volume), files: [...new Set(files)] }
     })
   return { containers, volumes }
+}
+
+/** Returns a probe's latest results, oldest first. Each has its number among all results. */
+export function latestResults({ history }: ProbeInspection, countMax: number): readonly Result[] {
+  const { count = 0, successBits = 0 } = history ?? {}
+  const ages = [...Array(Math.min(count, countMax)).keys()].reverse()
+  return ages.map((age) => ({ number: count - age, isSuccess: ((successBits >> age) & 1) === 1 }))
 }
 
 /** The relative width of a container with at most one mount and no probes. */

@@ -1,0 +1,237 @@
+// What the fields that steer a workload's controller, an autoscaler or a budget do at present.
+import type { AutoscalerReport } from '../../../api/autoscaler-report'
+import type { DaemonSet, Deployment, StatefulSet } from '../../../api/generated/apps-v1'
+import type { HorizontalPodAutoscaler, MetricSpec } from '../../../api/generated/autoscaling-v2'
+import type { CronJob, Job } from '../../../api/generated/batch-v1'
+import type { Pod } from '../../../api/generated/core-v1'
+import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
+import { isReady } from '../../../api/machinery/conditions'
+import { scaledValue } from '../../../api/machinery/int-or-string'
+import type { KubeObject } from '../../../api/object'
+import type { LabState } from '../../../lab/state'
+import { formatCount } from '../../base/words'
+import { statusWithoutRelated } from '../built-in-kinds'
+import { isActive } from '../cluster/reconcilers'
+import type { FieldFigure, Meter } from '../field-figure'
+import { metricValueText } from '../load/autoscaler-metric'
+import { fenceposts } from './deployment'
+import { cronJobFigure, jobFigure } from './job-figures'
+
+export interface FigureFacts {
+  /** The pods that the object controls, also through a ReplicaSet or a Job. */
+  readonly pods: readonly Pod[]
+  /** A CronJob's Jobs, oldest first. */
+  readonly jobs: readonly Job[]
+  readonly lab: LabState
+  /** The name of the autoscaler that scales the object. Undefined if none does. */
+  readonly autoscaler?: string | undefined
+  /** An autoscaler's latest decisions. Undefined on an attached cluster. */
+  readonly report?: AutoscalerReport | undefined
+}
+
+const JOB_FIELDS = ['completions', 'parallelism', 'backoffLimit']
+
+/** `field` is the part of a mark that `pictureOf` gives for the object. */
+export function controllerFigure(
+  object: KubeObject,
+  field: string,
+  facts: FigureFacts,
+): FieldFigure {
+  if (JOB_FIELDS.includes(field)) return jobFigure(object as Job | CronJob, field, facts)
+  switch (object.kind) {
+    case 'CronJob':
+      return cronJobFigure(object as CronJob, field, facts)
+    case 'HorizontalPodAutoscaler':
+      return autoscalerFigure(object as HorizontalPodAutoscaler, field, facts)
+    case 'PodDisruptionBudget':
+      return budgetFigure(object as PodDisruptionBudget)
+  }
+  if (field !== 'strategy') return replicasFigure(object as Deployment, facts)
+  if (object.kind === 'StatefulSet') return statefulSetStrategy(object as StatefulSet, facts)
+  if (object.kind === 'DaemonSet') return daemonSetStrategy(object as DaemonSet, facts)
+  return deploymentStrategy(object as Deployment, facts)
+}
+
+function share(label: string, value: number, max: number): Meter {
+  return { label, value, max, text: `${value} of ${max}`, tone: value === max ? 'green' : 'blue' }
+}
+
+function replicasFigure({ spec }: Deployment, { pods, autoscaler }: FigureFacts): FieldFigure {
+  const { replicas = 1 } = spec ?? {}
+  const active = pods.filter(isActive)
+  return {
+    field: 'replicas',
+    value: `${replicas}`,
+    meters: [
+      share('Pods', active.length, replicas),
+      share('Ready', active.filter(isReady).length, replicas),
+    ],
+    sentence: autoscaler
+      ? `The autoscaler ${autoscaler} overwrites this number.`
+      : `Pods are created or deleted until ${replicas === 1 ? '1 exists' : `${replicas} exist`}.`,
+  }
+}
+
+interface Rollout {
+  readonly desired: number
+  readonly available: number
+  /** The bounds as the manifest has them, and in pods. */
+  readonly maxSurge: readonly [string | number, number]
+  readonly maxUnavailable: readonly [string | number, number]
+}
+
+function rolloutMeters(rollout: Rollout, pods: readonly Pod[]): readonly Meter[] {
+  const { desired, available, maxSurge, maxUnavailable } = rollout
+  const count = pods.filter(isActive).length
+  const [max, min] = [desired + maxSurge[1], Math.max(0, desired - maxUnavailable[1])]
+  return [
+    {
+      label: `maxSurge ${maxSurge[0]}`,
+      text: `${formatCount(count, 'pod')}, at most ${max}`,
+      value: count,
+      max,
+      tone: 'blue',
+    },
+    {
+      label: `maxUnavailable ${maxUnavailable[0]}`,
+      text: `${available} available, at least ${min}`,
+      value: available,
+      max,
+      tick: min,
+      tone: available < min ? 'amber' : 'green',
+    },
+  ]
+}
+
+const UPDATED = 'Latest template'
+const BOUNDS_RULE = "A rollout stays within both bounds. Terminating pods don't count."
+const ON_DELETE_RULE = 'A pod gets the latest template only when you delete it.'
+
+function deploymentStrategy(deployment: Deployment, { pods }: FigureFacts): FieldFigure {
+  const { replicas: desired = 1, strategy = {} } = deployment.spec
+  const { updatedReplicas = 0, availableReplicas: available = 0 } = deployment.status ?? {}
+  const { type = 'RollingUpdate', rollingUpdate = {} } = strategy
+  const updated = share(UPDATED, updatedReplicas, desired)
+  const title = { field: 'strategy', value: type }
+  if (type === 'Recreate') {
+    const sentence = 'In a rollout, all old pods end before the first new one is created.'
+    return { ...title, meters: [share('Available', available, desired), updated], sentence }
+  }
+  const { surge, unavailable } = fenceposts(deployment, desired)
+  const maxSurge = [rollingUpdate.maxSurge ?? '25%', surge] as const
+  const maxUnavailable = [rollingUpdate.maxUnavailable ?? '25%', unavailable] as const
+  const bounds = rolloutMeters({ desired, available, maxSurge, maxUnavailable }, pods)
+  return { ...title, meters: [...bounds, updated], sentence: BOUNDS_RULE }
+}
+
+function daemonSetStrategy({ spec, status }: DaemonSet, { pods }: FigureFacts): FieldFigure {
+  const { type = 'RollingUpdate', rollingUpdate = {} } = spec.updateStrategy ?? {}
+  const { desiredNumberScheduled: desired = 0, numberAvailable: available = 0 } = status ?? {}
+  const updated = share(UPDATED, status?.updatedNumberScheduled ?? 0, desired)
+  const title = { field: 'updateStrategy', value: type }
+  if (type === 'OnDelete') return { ...title, meters: [updated], sentence: ON_DELETE_RULE }
+  // Unlike a Deployment's, both percentages are rounded up.
+  const bound = (value: string | number) => [value, scaledValue(value, desired, 'up') ?? 0] as const
+  const maxSurge = bound(rollingUpdate.maxSurge ?? 0)
+  const maxUnavailable = bound(rollingUpdate.maxUnavailable ?? 1)
+  const bounds = rolloutMeters({ desired, available, maxSurge, maxUnavailable }, pods)
+  return { ...title, meters: [...bounds, updated], sentence: BOUNDS_RULE }
+}
+
+function statefulSetStrategy(set: StatefulSet, { pods }: FigureFacts): FieldFigure {
+  const { replicas = 1, ordinals, updateStrategy } = set.spec
+  const { type = 'RollingUpdate', rollingUpdate = {} } = updateStrategy ?? {}
+  const { partition = 0 } = rollingUpdate
+  const settings = Object.entries(rollingUpdate).map((entry) => entry.join(' '))
+  const isNew = ({ metadata }: Pod) =>
+    metadata.labels?.['controller-revision-hash'] === set.status?.updateRevision
+  const ordinalOf = ({ metadata }: Pod) => Number(metadata.name.split('-').at(-1))
+  const lowest = `${set.metadata.name}-${(ordinals?.start ?? 0) + partition}`
+  const rule =
+    partition > 0 && partition >= replicas
+      ? 'Every pod is below the partition, so a rollout replaces none.'
+      : `A rollout replaces pods from the highest ordinal down to ${lowest}.`
+  return {
+    field: 'updateStrategy',
+    value: [type, ...settings].join(', '),
+    meters: [share(UPDATED, pods.filter(isNew).length, replicas)],
+    tags: pods
+      .toSorted((a, b) => ordinalOf(a) - ordinalOf(b))
+      .map((pod) => ({
+        text: `${pod.metadata.name} ${isNew(pod) ? 'latest' : 'old'}`,
+        tone: isNew(pod) ? 'green' : 'amber',
+      })),
+    sentence: type === 'OnDelete' ? ON_DELETE_RULE : rule,
+  }
+}
+
+function targetText({ resource, containerResource, pods, object, external }: MetricSpec): string {
+  const [own, custom] = [resource ?? containerResource, pods ?? object ?? external]
+  const { averageUtilization: percent, averageValue, value } = (own ?? custom)?.target ?? {}
+  const target = percent === undefined ? (averageValue ?? value) : `${percent}% of requests`
+  return `${own?.name ?? custom?.metric.name} at ${target}`
+}
+
+const AUTOSCALER_RULES: { readonly [field: string]: string } = {
+  minReplicas: 'However low the metrics are, it scales down no further.',
+  maxReplicas: 'However high the metrics are, it scales up no further.',
+  metrics: 'It adds replicas above the target, and removes them below it.',
+}
+
+function autoscalerFigure(
+  autoscaler: HorizontalPodAutoscaler,
+  field: string,
+  { report, lab }: FigureFacts,
+): FieldFigure {
+  const { minReplicas: tick = 1, maxReplicas: max, metrics = [] } = autoscaler.spec
+  const decision = report?.decisions.at(-1)
+  const value = decision?.desiredReplicas ?? autoscaler.status?.currentReplicas
+  const readings = (decision?.metrics ?? []).map((metric): Meter => {
+    const { name, current, target } = metric
+    const used = current === undefined ? 'unknown' : metricValueText(metric, current)
+    return {
+      label: name,
+      text: `${used}, target ${metricValueText(metric, target)}`,
+      value: current ?? 0,
+      max: target * 2,
+      tick: target,
+      tone: (current ?? 0) > target ? 'amber' : 'green',
+      isAmount: true,
+    }
+  })
+  const text = `${value ?? 'unknown'} now, min ${tick}, max ${max}`
+  const status = statusWithoutRelated(autoscaler, lab.epochMs)
+  const bound = field === 'minReplicas' ? tick : max
+  return {
+    field,
+    value: field === 'metrics' ? metrics.map(targetText).join(', ') : `${bound}`,
+    meters: [...readings, { label: 'Replicas', text, value: value ?? 0, max, tick, tone: 'blue' }],
+    sentence: status.tone === 'green' ? AUTOSCALER_RULES[field] : status.sentence,
+  }
+}
+
+function budgetFigure(budget: PodDisruptionBudget): FieldFigure {
+  const { minAvailable, maxUnavailable } = budget.spec ?? {}
+  const { currentHealthy: healthy = 0, desiredHealthy: needed = 0 } = budget.status ?? {}
+  const { expectedPods: max = 0, disruptionsAllowed: allowed = 0 } = budget.status ?? {}
+  const tone = allowed > 0 ? 'green' : 'amber'
+  return {
+    field: maxUnavailable === undefined ? 'minAvailable' : 'maxUnavailable',
+    value: `${maxUnavailable ?? minAvailable ?? 'not set'}`,
+    meters: [
+      {
+        label: 'Healthy',
+        text: `${healthy} of ${max}, needs ${needed}`,
+        value: healthy,
+        max,
+        tick: needed,
+        tone,
+      },
+      { label: 'Evictions', text: `${allowed} allowed now`, value: allowed, max, tone },
+    ],
+    sentence:
+      max === 0
+        ? statusWithoutRelated(budget, 0).sentence
+        : `An eviction is refused if it would leave fewer than ${formatCount(needed, 'healthy pod')}.`,
+  }
+}

@@ -1,0 +1,122 @@
+import './figure.css'
+import { ArrowRight } from 'lucide-react'
+import { Fragment, type ReactNode } from 'react'
+import type { FieldFigure, Meter, Result, Step } from '../../kinds/field-figure'
+import { ToneIcon } from '../../marks/tone-icon'
+import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
+import { Box } from './parts'
+
+const CELLS_MAX = 12
+const TAGS_MAX = 6
+
+interface Props {
+  readonly figure: FieldFigure
+  /** A remark at the end of the title line. */
+  readonly children?: ReactNode
+}
+
+/** Draws what a field does, as the marked part of a close-up. */
+export function Figure({ figure, children }: Props) {
+  const { field, value, meters, tags = [], sentence } = figure
+  const isHidden = spoilersStore.use(hidesExplanations)
+  const steps = figure.steps?.filter(({ isForecast }) => !(isHidden && isForecast))
+  return (
+    <Box className="cu-figure" data-lit data-testid="close-up-figure">
+      <h3>
+        <code className="truncate" title={value}>
+          <b>{field}:</b> {value}
+        </code>
+        {children}
+      </h3>
+      {steps && (
+        <div className="cu-steps">
+          {steps.map((step) => (
+            <Fragment key={step.label}>
+              {step.follows && <ArrowRight aria-hidden />}
+              <StepBox step={step} />
+            </Fragment>
+          ))}
+        </div>
+      )}
+      {meters && (
+        <div className="cu-meters">
+          {meters.map((meter, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: two metrics can have the same name
+            <MeterRow key={index} meter={meter} />
+          ))}
+        </div>
+      )}
+      {tags.length > 0 && (
+        <p className="cu-figure-tags">
+          {tags.slice(0, TAGS_MAX).map(({ text, tone }) => (
+            <span key={text} className="cu-tag" data-tone={tone}>
+              <ToneIcon tone={tone} />
+              {text}
+            </span>
+          ))}
+          {tags.length > TAGS_MAX && <small>and {tags.length - TAGS_MAX} more</small>}
+        </p>
+      )}
+      {sentence && !isHidden && (
+        <p className="cu-figure-rule" title={sentence}>
+          {sentence}
+        </p>
+      )}
+    </Box>
+  )
+}
+
+function StepBox({ step }: { readonly step: Step }) {
+  const { label, text, results, note, tone, isAbsent } = step
+  return (
+    <Box tone={tone} look={isAbsent ? 'absent' : undefined}>
+      <span className="cu-label">{label}</span> {results && <Results results={results} />}
+      {text && <b title={text}>{text}</b>} {note && <small title={note}>{note}</small>}
+    </Box>
+  )
+}
+
+/** A probe's results, oldest first. Each new one pops in. */
+export function Results({ results }: { readonly results: readonly Result[] }) {
+  const label = results.map(({ isSuccess }) => (isSuccess ? 'passed' : 'failed')).join(', ')
+  return (
+    results.length > 0 && (
+      <span className="cu-results" role="img" aria-label={label}>
+        {results.map(({ number, isSuccess }) => (
+          <span key={number} className="cu-new">
+            <ToneIcon tone={isSuccess ? 'green' : 'red'} />
+          </span>
+        ))}
+      </span>
+    )
+  )
+}
+
+function MeterRow({ meter }: { readonly meter: Meter }) {
+  const { label, text, value, max, tone, isAmount } = meter
+  const { tick = value > max ? max : undefined } = meter
+  const end = Math.max(max, value, tick ?? 0)
+  const percentOf = (amount: number) => `${(100 * amount) / (end || 1)}%`
+  const isBar = isAmount || end > CELLS_MAX
+  return (
+    <>
+      <span className="cu-label">{label}</span>{' '}
+      <span
+        className="cu-meter"
+        data-tone={tone}
+        style={isBar ? undefined : { width: `${end * 1.6}em` }}
+        aria-hidden
+      >
+        {isBar ? (
+          <i>
+            <i data-filled style={{ width: percentOf(value) }} />
+          </i>
+        ) : (
+          [...Array(end).keys()].map((at) => <i key={at} data-filled={at < value || undefined} />)
+        )}
+        {tick !== undefined && <span style={{ left: percentOf(tick) }} />}
+      </span>
+      <b>{text}</b>{' '}
+    </>
+  )
+}

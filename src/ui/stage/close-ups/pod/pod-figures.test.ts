@@ -1,0 +1,64 @@
+import { expect, it } from 'vitest'
+import type { Container, Pod, PodSpec } from '../../../../api/generated/core-v1'
+import type { ContainerInspection } from '../../../../lab/inspections/inspection'
+import { podFigure } from './pod-figures'
+import { podModel } from './pod-model'
+
+interface Given {
+  readonly container?: Partial<Container>
+  readonly spec?: Partial<PodSpec>
+  readonly actual?: Partial<ContainerInspection>
+  readonly isHidden?: boolean
+}
+
+function figureOf(part: string, { container, spec, actual, isHidden = false }: Given) {
+  const containers = [{ name: 'other' }, { name: 'web', ...container }]
+  const pod = { metadata: { name: 'web', uid: '1' }, spec: { containers, ...spec } } as Pod
+  const inspected = [{ name: 'web', probes: [], ...actual }]
+  const model = podModel(pod, { kind: 'pod', containers: inspected })
+  return podFigure(pod, model, { mark: { part, container: 'web' }, isHidden })
+}
+
+it.each<[Partial<Container>, string]>([
+  [{}, 'entry default'],
+  [{ args: ['a b'] }, 'entry "a b"'],
+  [{ command: ['own'] }, 'own'],
+  [{ command: ['own'], args: ['a'] }, 'own a'],
+])('combines %j with the ENTRYPOINT and CMD', (container, process) => {
+  const image = { entrypoint: ['entry'], cmd: ['default'], stopSignal: 'SIGTERM' }
+  expect(figureOf('command', { container, actual: { image } }).steps?.at(-1)?.text).toBe(process)
+})
+
+it("shows a probe's results in order, its latest failure, and what follows", () => {
+  const history = { count: 3, successBits: 0b100, lastFailure: 'statuscode: 404' }
+  const state = { check: '', periodMicros: 1, streak: 2, passing: false, threshold: 3, history }
+  const given: Given = {
+    container: { livenessProbe: { httpGet: { path: '/healthz', port: 80 } } },
+    actual: { probes: [{ type: 'liveness', ...state }] },
+  }
+  const [, latest, outcome] = figureOf('livenessProbe', given).steps!
+  expect(latest?.results?.map(({ isSuccess }) => isSuccess)).toEqual([true, false, false])
+  expect(latest).toMatchObject({ label: '2 failures in a row', note: 'statuscode: 404' })
+  expect(outcome).toMatchObject({ text: 'the container is killed and restarted', isAbsent: true })
+
+  const spec = { restartPolicy: 'Never' } as const
+  const { steps } = figureOf('livenessProbe', { ...given, spec, isHidden: true })
+  expect(steps?.[1]?.note).toBeUndefined()
+  expect(steps?.[2]?.text).toContain('not restarted')
+})
+
+it("prefers a container's restartPolicy to the pod's", () => {
+  const given: Given = {
+    container: { restartPolicy: 'OnFailure' },
+    spec: { restartPolicy: 'Never' },
+  }
+  const { value, steps = [] } = figureOf('restartPolicy', given)
+  expect([value, steps[0]?.isAbsent, steps[1]?.isAbsent]).toEqual(['OnFailure', true, false])
+})
+
+it('measures use against each limit that is set', () => {
+  const container = { resources: { limits: { memory: '32Mi' } } }
+  const actual = { usage: { cpu: 5, memory: 2 ** 23 } }
+  const { meters } = figureOf('limits', { container, actual })
+  expect(meters).toMatchObject([{ text: 'uses 8 MiB of 32 MiB', value: 2 ** 23, max: 2 ** 25 }])
+})

@@ -1,0 +1,313 @@
+// What each field of a pod that has a mark does at present.
+import type { LifecycleHandler, Pod, Volume } from '../../../../api/generated/core-v1'
+import { containerShouldRestart } from '../../../../api/machinery/container-restart'
+import { controllerOf } from '../../../../api/object'
+import type { Mark } from '../../../../lab/lessons/stage-direction'
+import { formatCount } from '../../../base/words'
+import type { FieldFigure, Meter, Step } from '../../../kinds/field-figure'
+import { containerUse, usageText } from '../../../kinds/load/usage'
+import { type ContainerModel, latestResults, type PodModel } from './pod-model'
+
+const RESULTS_MAX = 10
+const NOT_SET = 'not set'
+
+interface Request {
+  readonly mark: Mark
+  /** Whether the page hides causes. */
+  readonly isHidden: boolean
+}
+
+interface Subject extends Request {
+  readonly pod: Pod
+  readonly model: PodModel
+  readonly marked: ContainerModel
+}
+
+/** Returns the mark's container. For a field of the pod, it is one in trouble, or the first. */
+export function markedContainer({ containers }: PodModel, mark: Mark): ContainerModel {
+  return (
+    containers.find(({ container }) => container.name === mark.container) ??
+    containers.find(({ tone }) => tone === 'red') ??
+    containers.find(({ role }) => role === 'main')!
+  )
+}
+
+const FIGURES: { readonly [part: string]: (subject: Subject) => FieldFigure } = {
+  command: commandFigure,
+  startupProbe: (subject) => probeFigure('startup', subject),
+  livenessProbe: (subject) => probeFigure('liveness', subject),
+  readinessProbe: (subject) => probeFigure('readiness', subject),
+  lifecycle: lifecycleFigure,
+  restartPolicy: restartFigure,
+  initContainers: initFigure,
+  limits: limitsFigure,
+  volume: volumeFigure,
+}
+
+export function podFigure(pod: Pod, model: PodModel, request: Request): FieldFigure {
+  const figureOf = FIGURES[request.mark.part] ?? imageFigure
+  return figureOf({ ...request, pod, model, marked: markedContainer(model, request.mark) })
+}
+
+const PULL_RULES: { readonly [policy: string]: string } = {
+  Always: 'asks the registry at each start',
+  IfNotPresent: 'pulls only if the node lacks it',
+  Never: 'uses only what the node has',
+}
+
+function imageFigure({ pod, marked }: Subject): FieldFigure {
+  const { container, word, tone, message, startedAt, exitCode, lastEnd } = marked
+  const { image = '', imagePullPolicy: policy = 'IfNotPresent' } = container
+  const hasFailed = /Image/.test(word)
+  const hasRun = (startedAt ?? exitCode ?? lastEnd) !== undefined
+  const pull: Partial<Step> = hasFailed
+    ? { text: "Can't get the image", tone: 'red' }
+    : { text: hasRun ? 'Got the image' : 'Not started from it yet', isAbsent: !hasRun }
+  return {
+    field: 'image',
+    value: image,
+    steps: [
+      { label: 'imagePullPolicy', text: policy, note: PULL_RULES[policy] },
+      { label: pod.spec.nodeName ?? 'No node yet', ...pull, follows: true },
+      { label: `Container ${container.name}`, text: word, tone, follows: true },
+    ],
+    sentence: hasFailed ? message : 'The image supplies the files and the default command.',
+  }
+}
+
+const quote = (text: string) => (text.includes('"') ? `'${text}'` : `"${text}"`)
+
+/** Joins arguments, and quotes those that a shell would split. */
+const commandLine = (words: readonly string[]) =>
+  words.map((word) => (/\s|^$/.test(word) ? quote(word.trim()) : word)).join(' ')
+
+function commandFigure({ marked: { container, actual, message, word } }: Subject): FieldFigure {
+  const { command, args } = container
+  const { entrypoint, cmd } = actual?.image ?? {}
+  const instruction = (name: string, words?: readonly string[], note?: string): Step => ({
+    label: `The image's ${name}`,
+    text: words ? commandLine(words) || 'none' : 'unknown',
+    note: note ?? (words?.length ? 'used' : undefined),
+    isAbsent: note !== undefined,
+  })
+  const program = command ?? entrypoint ?? ['ENTRYPOINT']
+  const rest = args ?? (command ? [] : (cmd ?? ['CMD']))
+  return {
+    field: command && args ? 'command, args' : args ? 'args' : 'command',
+    value: commandLine([...(command ?? []), ...(args ?? [])]) || NOT_SET,
+    steps: [
+      instruction('ENTRYPOINT', entrypoint, command && 'replaced by command'),
+      instruction('CMD', cmd, args ? 'replaced by args' : command && 'ignored'),
+      {
+        label: 'Main process',
+        text: commandLine([...program, ...rest]),
+        tone: 'blue',
+        follows: true,
+      },
+    ],
+    sentence:
+      (/StartError|RunContainerError/.test(word) && message) ||
+      'The container ends when this process exits.',
+  }
+}
+
+function handlerText({ exec, httpGet, tcpSocket, sleep }: LifecycleHandler): string {
+  if (exec) return `exec ${commandLine(exec.command ?? [])}`
+  if (httpGet) return `httpGet ${httpGet.path ?? '/'} on port ${httpGet.port}`
+  return tcpSocket ? `tcpSocket on port ${tcpSocket.port}` : `sleep ${sleep?.seconds} s`
+}
+
+const PROBE_RULES = {
+  startup: 'Until it passes once, the container is not ready and its other probes wait.',
+  liveness: 'Only failures in a row count toward failureThreshold.',
+  readiness: 'It never restarts the container. The pod gets requests only while it passes.',
+}
+
+function probeFigure(type: keyof typeof PROBE_RULES, subject: Subject): FieldFigure {
+  const { pod, marked, isHidden } = subject
+  const field = `${type}Probe` as const
+  const probe = marked.container[field]
+  if (!probe) return { field, value: NOT_SET }
+  const { periodSeconds = 10, initialDelaySeconds: delay, failureThreshold = 3 } = probe
+  const actual = marked.probes.find((one) => one.type === type)
+  const results = actual ? latestResults(actual, RESULTS_MAX) : []
+  const failures = actual?.passing === false ? actual.streak : 0
+  const isFailing = results.at(-1)?.isSuccess === false
+  const restarts = containerShouldRestart(pod.spec, marked.container, 137)
+  const killing = restarts ? 'is killed and restarted' : 'is killed, and not restarted'
+  const checks: Step = {
+    label: 'The kubelet checks',
+    text: `every ${periodSeconds} s`,
+    note: delay ? `after the first ${delay} s` : undefined,
+  }
+  const latest: Step = {
+    label: failures > 0 ? `${formatCount(failures, 'failure')} in a row` : 'Latest results',
+    results,
+    text: results.length === 0 ? 'none yet' : undefined,
+    note: isFailing && !isHidden ? actual?.history?.lastFailure : undefined,
+    tone: results.length === 0 ? undefined : isFailing ? 'red' : 'green',
+    follows: true,
+  }
+  const outcome: Step = {
+    label: `At failureThreshold ${failureThreshold}`,
+    text:
+      type === 'readiness' ? 'the pod is taken out of its Services' : `the container ${killing}`,
+    tone: failures >= failureThreshold ? 'red' : undefined,
+    isAbsent: failures < failureThreshold,
+    follows: true,
+    isForecast: true,
+  }
+  return {
+    field,
+    value: probe.grpc ? `grpc on port ${probe.grpc.port}` : handlerText(probe),
+    // Only a simulated kubelet reports its results.
+    steps: actual ? [checks, latest, outcome] : [checks, outcome],
+    sentence: PROBE_RULES[type],
+  }
+}
+
+function lifecycleFigure({ pod, marked: { container, actual }, mark }: Subject): FieldFigure {
+  const { postStart, preStop, stopSignal = actual?.image?.stopSignal } = container.lifecycle ?? {}
+  const { terminationGracePeriodSeconds: grace = 30 } = pod.spec
+  const hook = (label: string, handler: LifecycleHandler | undefined, note: string): Step =>
+    handler ? { label, text: handlerText(handler), note } : { label, text: 'none', isAbsent: true }
+  const hooks = Object.keys(container.lifecycle ?? {}).join(', ') || NOT_SET
+  const stopping: readonly Step[] = [
+    hook('To stop: preStop', preStop, 'runs first'),
+    {
+      label: 'Then the stop signal',
+      text: stopSignal ?? 'SIGTERM',
+      note: stopSignal ? 'asks the process to exit' : "or the image's STOPSIGNAL",
+      follows: true,
+    },
+    { label: `After ${grace} s in all`, text: 'SIGKILL', note: 'if it still runs', follows: true },
+  ]
+  return {
+    field: mark.container ? 'lifecycle' : 'terminationGracePeriodSeconds',
+    value: mark.container ? hooks : `${grace}`,
+    steps:
+      mark.container && postStart
+        ? [
+            hook('At the start: postStart', postStart, 'if it fails, the container is killed'),
+            ...stopping,
+          ]
+        : stopping,
+    sentence: preStop && 'The time of preStop counts toward the grace period.',
+  }
+}
+
+function restartFigure({ pod, marked, mark }: Subject): FieldFigure {
+  const { name, restartPolicy: own, restartPolicyRules: rules = [] } = marked.container
+  const policy = (mark.container ? own : pod.spec.restartPolicy) ?? pod.spec.restartPolicy
+  const exit = (label: string, code: number): Step => {
+    const restarts = containerShouldRestart(undefined, { name, restartPolicy: policy }, code)
+    const text = restarts ? 'it is restarted in this pod' : "it isn't restarted"
+    return { label, text, isAbsent: !restarts, isForecast: true }
+  }
+  const exceptions = (mark.container ? rules : []).map(({ action, exitCodes }): Step => {
+    const label = `Exit code ${exitCodes?.operator} ${exitCodes?.values?.join(', ')}`
+    return { label, text: action, isForecast: true }
+  })
+  const code = marked.exitCode ?? marked.lastEnd?.exitCode
+  const soFar: Step = {
+    label: `${name} so far`,
+    text: formatCount(marked.restarts, 'restart'),
+    note: code === undefined ? 'no exit yet' : `last exit code ${code}`,
+    tone: marked.restarts > 0 ? 'amber' : 'blue',
+  }
+  const isJob = controllerOf(pod)?.kind === 'Job'
+  const never = isJob ? 'To retry, the Job creates a new pod.' : undefined
+  const backOff = 'The kubelet waits longer before each further restart.'
+  const sidecar = 'It is a sidecar: it keeps running beside the containers, and ends after them.'
+  return {
+    field: 'restartPolicy',
+    value: policy ?? 'Always',
+    steps: [...exceptions, exit('After exit code 0', 0), exit('After another exit code', 1), soFar],
+    sentence:
+      mark.container && marked.role === 'sidecar' ? sidecar : policy === 'Never' ? never : backOff,
+  }
+}
+
+function initFigure({ model: { containers } }: Subject): FieldFigure {
+  const inits = containers.filter(({ role }) => role === 'init' || role === 'sidecar')
+  const mains = containers.filter(({ role }) => role === 'main')
+  const step = (label: string, group: readonly ContainerModel[], index: number): Step => ({
+    label,
+    text: group.map(({ container }) => container.name).join(', '),
+    note: [...new Set(group.map(({ word }) => word))].join(', '),
+    tone: (group.find(({ tone }) => tone !== 'green') ?? group[0])?.tone,
+    isAbsent: group.every(({ state }) => state === 'waiting'),
+    follows: index > 0,
+  })
+  const hasSidecar = inits.some(({ role }) => role === 'sidecar')
+  return {
+    field: 'initContainers',
+    value: inits.map(({ container }) => container.name).join(', ') || NOT_SET,
+    steps: [
+      ...inits.map((one, index) => step(`${index + 1}. ${one.role}`, [one], index)),
+      step('Then the containers', mains, inits.length),
+    ],
+    sentence: `Each must succeed before the next starts.${hasSidecar ? ' A sidecar only has to start.' : ''}`,
+  }
+}
+
+function limitsFigure({ pod, marked: { container, actual } }: Subject): FieldFigure {
+  const limits = container.resources?.limits ?? {}
+  const { usage, throttledPercent } = actual ?? {}
+  const { cpu, memory } = containerUse(pod, container, usage ?? { cpu: 0, memory: 0 })
+  const meters = [cpu, memory].flatMap(({ resource, used, limit }): Meter[] => {
+    if (!limit) return []
+    const isThrottled = resource === 'cpu' && throttledPercent !== undefined
+    const use = usage ? `uses ${usageText(resource, used)} of` : 'no use measured, limit'
+    const text = `${use} ${usageText(resource, limit)}${isThrottled ? ', throttled' : ''}`
+    const tone = isThrottled ? 'amber' : 'blue'
+    return [{ label: resource, text, value: used, max: limit, tone, isAmount: true }]
+  })
+  const rules = [
+    cpu.limit && 'At the CPU limit it is slowed down.',
+    memory.limit && 'Past the memory limit it is killed (OOMKilled).',
+    limits['ephemeral-storage'] && 'Past the ephemeral-storage limit the pod is evicted.',
+  ]
+  const amounts = Object.entries(limits).map((entry) => entry.join(' '))
+  const value = amounts.join(', ') || NOT_SET
+  return { field: 'limits', value, meters, sentence: rules.filter(Boolean).join(' ') }
+}
+
+const VOLUME_RULES: { readonly [type in keyof Volume]?: string } = {
+  emptyDir: 'It starts empty, survives restarts of the containers, and is deleted with the pod.',
+  hostPath: "It is the node's own path: it outlives the pod, and each node has a different one.",
+  downwardAPI: "The kubelet writes the pod's own fields into its files.",
+  projected: 'The kubelet writes the files of several sources into one directory.',
+  image: 'It has the files of an image, read-only.',
+}
+
+function volumeFigure({ pod, model, mark }: Subject): FieldFigure {
+  const field = mark.container ? 'volumeMounts' : 'volumes'
+  const volume = model.volumes.find(({ name }) => name === mark.item)
+  if (!volume) return { field, value: `${mark.item} is ${NOT_SET}` }
+  const { name, kind, source, files } = volume
+  const { emptyDir = {} } = pod.spec.volumes?.find((one) => one.name === name) ?? {}
+  const settings = Object.entries(emptyDir).map((entry) => entry.join(' '))
+  const users = model.containers.flatMap(({ container, mounts }): Step[] => {
+    const own = mounts.filter((mount) => mount.name === name)
+    const paths = own.map(({ mountPath, readOnly }) => mountPath + (readOnly ? ' (readOnly)' : ''))
+    return own.length > 0
+      ? [{ label: `${container.name} mounts it at`, text: paths.join(', ') }]
+      : []
+  })
+  return {
+    field,
+    value: [name, kind, source, ...settings].filter(Boolean).join(', '),
+    steps: [
+      ...(users.length > 0 ? users : [{ label: 'No container mounts it', isAbsent: true }]),
+      {
+        label: `Volume ${name}`,
+        text: [kind, source].filter(Boolean).join(' '),
+        note: files.length > 0 ? `has ${files.join(', ')}` : undefined,
+        tone: 'blue',
+        follows: users.length > 0,
+      },
+    ],
+    sentence: VOLUME_RULES[kind as keyof Volume],
+  }
+}
