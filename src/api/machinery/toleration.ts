@@ -1,4 +1,4 @@
-import type { Node, Taint, Toleration } from '../generated/core-v1'
+import type { Node, Pod, Taint, Toleration } from '../generated/core-v1'
 
 /**
  * Evaluates the operators `Lt` and `Gt`: whether the taint's value is less or greater than the
@@ -49,3 +49,15 @@ export function toleratedSeconds(
   })
   return Math.max(0, Math.min(...durations))
 }
+
+/** Returns the NoSchedule and NoExecute taints of a node that a pod doesn't tolerate. */
+export function untoleratedTaints(node: Node, { spec }: Pod): readonly Taint[] {
+  return (node.spec?.taints ?? []).filter(
+    (taint) =>
+      taint.effect !== 'PreferNoSchedule' &&
+      !spec.tolerations?.some((one) => tolerates(one, taint)),
+  )
+}
+
+export const taintText = ({ key, value, effect }: Taint): string =>
+  `${key}${value ? `=${value}` : ''}:${effect}`

@@ -1,6 +1,6 @@
 // Helpers that the Endpoints and EndpointSlice controllers share. Upstream's
 // k8s.io/endpointslice/util.
-import type { ObjectReference, Pod, Service, ServicePort } from '../../api/generated/core-v1'
+import type { ObjectReference, Pod, Service } from '../../api/generated/core-v1'
 import type { Family } from '../../api/machinery/address-range'
 import { isReady, readyCondition } from '../../api/machinery/conditions'
 import { isPodTerminal } from '../../api/machinery/pod-phase'
@@ -37,26 +37,6 @@ export function podAddressOf({ status }: Pod, family: Family): string | undefine
 export function hasClusterIP(service: Service): boolean {
   const { clusterIP } = service.spec
   return clusterIP !== undefined && clusterIP !== '' && clusterIP !== 'None'
-}
-
-/**
- * Resolves a Service port's `targetPort` for a pod. A name is looked up in the ports of its
- * containers and sidecars. Undefined if no port has that name.
- */
-export function targetPortOf(pod: Pod, port: ServicePort): number | undefined {
-  const { targetPort = port.port } = port
-  if (typeof targetPort === 'number') return targetPort === 0 ? port.port : targetPort
-  const protocol = port.protocol ?? 'TCP'
-  const { initContainers = [], containers } = pod.spec
-  const sidecars = initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always')
-  for (const container of [...containers, ...sidecars]) {
-    for (const candidate of container.ports ?? []) {
-      if (candidate.name === targetPort && (candidate.protocol ?? 'TCP') === protocol) {
-        return candidate.containerPort
-      }
-    }
-  }
-  return undefined
 }
 
 /**

@@ -5,15 +5,12 @@ import type {
   PersistentVolume,
   PersistentVolumeClaim,
   Pod,
-  PodSpec,
   Taint,
 } from '../../api/generated/core-v1'
-import { hostPortsConflict, hostPortsOf } from '../../api/machinery/host-ports'
+import { requestsOf, roomOn, takenPorts, totalRequests } from '../../api/machinery/node-room'
 import { matchesNodeAffinity } from '../../api/machinery/node-selector'
 import { isPodTerminal } from '../../api/machinery/pod-phase'
-import { podAmounts } from '../../api/machinery/pod-resources'
-import { mustQuantity, quantityMilliValue } from '../../api/machinery/quantity'
-import { tolerates } from '../../api/machinery/toleration'
+import { untoleratedTaints } from '../../api/machinery/toleration'
 import { controllerOf } from '../../api/object'
 import { claimKeysOf } from '../../api/storage/claims'
 import { isAccessibleFrom } from '../../api/storage/matching'
@@ -21,43 +18,16 @@ import { minutes } from '../../sim/time'
 import type { DiagnosisContext } from './context'
 import { nodeTrouble } from './machines'
 
-/** Amounts in thousandths of their unit, with the pod itself as one of `pods`. */
-type Requests = ReadonlyMap<string, number>
-
-/** Keyed weakly by the spec, because every diagnosis of a Pending pod adds up all other pods. */
-const requestsCache = new WeakMap<PodSpec, Requests>()
-
-function requestsOf({ spec }: Pod): Requests {
-  let requests = requestsCache.get(spec)
-  if (!requests) {
-    const amounts = [...podAmounts(spec, 'requests')]
-    requests = new Map([
-      ...amounts.map(([n, q]) => [n, quantityMilliValue(q)] as const),
-      ['pods', 1000],
-    ])
-    requestsCache.set(spec, requests)
-  }
-  return requests
-}
-
 /** The taints that Kubernetes and its add-ons put on a Node for a state that can pass. */
 const isStateTaint = ({ key }: Taint) =>
   /^node\.(cloudprovider\.)?kubernetes\.io\/|ClusterAutoscaler$/.test(key)
 
-function untolerated(node: Node, { spec }: Pod): readonly Taint[] {
-  return (node.spec?.taints ?? []).filter(
-    (taint) =>
-      taint.effect !== 'PreferNoSchedule' &&
-      !spec.tolerations?.some((one) => tolerates(one, taint)),
-  )
-}
-
 /** Undefined unless a taint that the user or kubeadm has set keeps the pod away. */
 export const lastingTaint = (node: Node, pod: Pod): Taint | undefined =>
-  untolerated(node, pod).find((taint) => !isStateTaint(taint))
+  untoleratedTaints(node, pod).find((taint) => !isStateTaint(taint))
 
 export const stateTaint = (node: Node, pod: Pod): Taint | undefined =>
-  untolerated(node, pod).find(isStateTaint)
+  untoleratedTaints(node, pod).find(isStateTaint)
 
 /** Returns the nodes whose labels and taints suit a pod, and that reach its volumes. */
 export function suitableNodes(context: DiagnosisContext, pod: Pod): readonly Node[] {
@@ -99,13 +69,7 @@ export type Shortage =
   /** In thousandths of the resource's unit. */
   | { readonly resource: string; readonly requested: number; readonly free: number }
 
-function usageOf(_: DiagnosisContext, pods: readonly Pod[]): Requests {
-  const usage = new Map<string, number>()
-  for (const pod of pods) {
-    for (const [name, amount] of requestsOf(pod)) usage.set(name, (usage.get(name) ?? 0) + amount)
-  }
-  return usage
-}
+const usageOf = (_: DiagnosisContext, pods: readonly Pod[]) => totalRequests(pods)
 
 /** A Job's pod that has run for longer isn't expected to make room. */
 const jobTimeMax = minutes(10)
@@ -130,14 +94,11 @@ export function shortageOn(
   { pod, beside }: { readonly pod: Pod; readonly beside: Occupants },
 ): Shortage | undefined {
   const others = context.once(occupantsOf, node.metadata.name)[beside]
-  const port = hostPortsOf(pod.spec).find((requested) =>
-    others.some(({ spec }) => hostPortsOf(spec).some((used) => hostPortsConflict(requested, used))),
-  )
+  const [port] = takenPorts(pod, others)
   if (port) return { port }
   const usage = context.once(usageOf, others)
   for (const [resource, requested] of requestsOf(pod)) {
-    const total = quantityMilliValue(mustQuantity(node.status?.allocatable?.[resource] ?? 0))
-    const free = Math.max(0, total - (usage.get(resource) ?? 0))
+    const { free } = roomOn(node, usage, resource)
     if (requested > free) return { resource, requested, free }
   }
   return undefined

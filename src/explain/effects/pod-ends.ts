@@ -2,7 +2,7 @@
 import type { Node, Pod, Taint } from '../../api/generated/core-v1'
 import { readyCondition } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
-import { noExecuteTaints, toleratedSeconds } from '../../api/machinery/toleration'
+import { noExecuteTaints, taintText, toleratedSeconds } from '../../api/machinery/toleration'
 import { controllerOf } from '../../api/object'
 import { type ContainerDetail, writeOf } from '../../client/causes'
 import type { Happening, Reasons } from '../../lab/explanations/effect'
@@ -30,9 +30,6 @@ const reasonsByDeleter: ReadonlyMap<string, Reasons['ended']> = new Map([
   ['pod-garbage-collector-controller', 'nodeGone'],
   ['job-controller', 'jobStopped'],
 ])
-
-export const taintText = ({ key, value, effect }: Taint): string =>
-  `${key}${value ? `=${value}` : ''}:${effect}`
 
 /** Undefined unless the write ends an active pod. `node` is the pod's, if it exists. */
 export function podEndOf(

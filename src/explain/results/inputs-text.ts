@@ -1,11 +1,11 @@
 // Words what the user did, without its consequences.
 import type { Node, Taint } from '../../api/generated/core-v1'
+import { taintText } from '../../api/machinery/toleration'
 import { controllerOf, type KubeObject } from '../../api/object'
 import { formatCount, formatList, pluralize } from '../../lab/explanations/words'
 import { groupBy } from '../../std/group-by'
 import { namesOrCount } from '../captions/narrator'
 import { labelsOnlyIn } from '../effects/effect-reader'
-import { taintText } from '../effects/pod-ends'
 import { WORKLOAD_TYPES } from '../references/pod-template'
 import { describeCommand } from '../stories/command-clauses'
 import { helmAction, writtenRevision } from '../stories/helm-steps'

@@ -10,6 +10,7 @@ import type {
 } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { targetPortOf } from '../../../api/machinery/target-port'
 import {
   familiesOf,
   hasClusterIP,
@@ -18,7 +19,6 @@ import {
   isEndpoint,
   podAddressOf,
   podReference,
-  targetPortOf,
   triggerTimeAnnotation,
 } from '../pod-endpoints'
 

@@ -8,6 +8,7 @@ import type {
 import type { Family } from '../../../api/machinery/address-range'
 import { isReady } from '../../../api/machinery/conditions'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
+import { targetPortOf } from '../../../api/machinery/target-port'
 import { SERVICES } from '../../../api/resources'
 import { portsKey, sliceLabels } from '../endpoint-slices'
 import { controllerRef } from '../owners'
@@ -19,7 +20,6 @@ import {
   isEndpoint,
   podAddressOf,
   podReference,
-  targetPortOf,
   triggerTimeAnnotation,
 } from '../pod-endpoints'
 import type { PodEndpoint } from './pod-endpoint'

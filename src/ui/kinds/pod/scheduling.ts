@@ -1,10 +1,12 @@
-// Finds what would have to change on each node that the scheduler rejected. The diagnosis names
-// only one cause for the pod.
-import type { Node, Pod, Taint } from '../../../api/generated/core-v1'
-import { tolerates } from '../../../api/machinery/toleration'
+// Puts the scheduler's decision into words, with what would have to change on each node that it
+// rejected. The diagnosis names only one cause for the pod.
+import type { Node, Pod } from '../../../api/generated/core-v1'
+import { requestsOf, roomOn, takenPorts, totalRequests } from '../../../api/machinery/node-room'
+import { isPodTerminal } from '../../../api/machinery/pod-phase'
+import { taintText, untoleratedTaints } from '../../../api/machinery/toleration'
 import type { SchedulingDecision } from '../../../lab/inspections/inspection'
 import { formatList } from '../../base/words'
-import { allocationOf, amountText, type NodeAllocation, podRequests } from '../machine/capacity'
+import { amountText } from '../machine/capacity'
 
 /** The changes that would let a pod fit on a group of nodes, given the current cluster state. */
 export interface NeededChange {
@@ -15,8 +17,8 @@ export interface NeededChange {
 interface FitContext {
   readonly pod: Pod
   readonly node: Node
+  /** The node's pods that haven't ended. */
   readonly pods: readonly Pod[]
-  readonly allocation: NodeAllocation
 }
 
 /** A change that no user would make in a running cluster, such as a larger machine. */
@@ -25,6 +27,9 @@ interface Impractical {
 }
 
 type Change = string | Impractical
+
+export const changeText = (change: Change): string =>
+  typeof change === 'string' ? change : change.impractical
 
 const FITS_NOW = 'fits now, and the scheduler will try again'
 
@@ -42,13 +47,11 @@ export function neededChanges(
   const groups = new Map<string, { nodes: string[]; changes: readonly string[]; effort: number }>()
   for (const { node: name, plugin, reasons } of decision.rejected) {
     const node = byName.get(name)
-    const pods = podsByNode.get(name) ?? []
+    const pods = (podsByNode.get(name) ?? []).filter((one) => !isPodTerminal(one))
     const found = node
-      ? reasons.flatMap((reason) =>
-          changesFor(reason, plugin, { pod, node, pods, allocation: allocationOf(node, pods) }),
-        )
+      ? reasons.flatMap((reason) => changesFor(reason, plugin, { pod, node, pods }))
       : ['no longer exists']
-    const texts = found.map((one) => (typeof one === 'string' ? one : one.impractical))
+    const texts = found.map(changeText)
     const changes = texts.length > 0 ? texts : [FITS_NOW]
     const group = groups.get(changes.join())
     if (group) group.nodes.push(name)
@@ -65,16 +68,17 @@ function effortOf(changes: readonly Change[]): number {
   return changes.some((change) => typeof change !== 'string') ? 3 : Math.min(2, changes.length)
 }
 
-function changesFor(reason: string, plugin: string, context: FitContext): readonly Change[] {
-  const { allocation } = context
+/** Explains one reason of a filter plugin. Empty if the reason no longer holds. */
+export function changesFor(reason: string, plugin: string, context: FitContext): readonly Change[] {
+  const { node, pods } = context
   if (reason.startsWith('Insufficient ')) return shortage(reason.slice(13), context)
   if (reason === 'Too many pods') {
-    if (allocation.pods < allocation.podsMax) return []
-    return [`has ${allocation.pods} pods, its maximum`]
+    const { free } = roomOn(node, totalRequests(pods), 'pods')
+    return free > 0 ? [] : [`has ${pods.length} pods, its maximum`]
   }
   switch (plugin) {
     case 'NodeUnschedulable':
-      return context.node.spec?.unschedulable ? ['must be uncordoned'] : []
+      return node.spec?.unschedulable ? ['must be uncordoned'] : []
     case 'TaintToleration':
       return taintChanges(context)
     case 'NodeAffinity':
@@ -103,21 +107,24 @@ function changesFor(reason: string, plugin: string, context: FitContext): readon
   }
 }
 
-function shortage(resource: string, { pod, allocation }: FitContext): readonly Change[] {
-  const requested = podRequests(pod)[resource] ?? 0
-  const total = allocation.allocatable[resource] ?? 0
-  const free = total - (allocation.requested[resource] ?? 0)
+function shortage(resource: string, { pod, node, pods }: FitContext): readonly Change[] {
+  const requested = requestsOf(pod).get(resource) ?? 0
+  const { total, free } = roomOn(node, totalRequests(pods), resource)
   if (requested <= free) return []
-  const figures = `${amountText(resource, requested)} requested, ${amountWithoutName(resource, Math.max(0, free))} of ${amountWithoutName(resource, total)} free`
-  if (requested > total) {
-    const sizes = `${amountText(resource, requested)} requested, ${amountWithoutName(resource, total)} in total`
-    return [{ impractical: `is too small: ${sizes}` }]
-  }
-  return [`needs ${amountText(resource, requested - free)} more (${figures})`]
+  const figure = (amount: number) => requestText(resource, amount)
+  const named = (amount: number) => `${figure(amount)} ${resource}`
+  if (requested > total)
+    return [
+      { impractical: `is too small: ${named(requested)} requested, ${figure(total)} in total` },
+    ]
+  const figures = `${named(requested)} requested, ${figure(free)} of ${figure(total)} free`
+  return [`needs ${named(requested - free)} more (${figures})`]
 }
 
-function amountWithoutName(resource: string, value: number): string {
-  return amountText(resource, value).replace(` ${resource}`, '')
+/** Formats thousandths of a resource's unit, without the resource's name: `1.5`, `512 MiB`. */
+export function requestText(resource: string, thousandths: number): string {
+  const amount = resource === 'cpu' ? thousandths : thousandths / 1000
+  return amountText(resource, amount).replace(` ${resource}`, '')
 }
 
 const HEALTH_TAINTS: { readonly [key: string]: string } = {
@@ -129,22 +136,12 @@ const HEALTH_TAINTS: { readonly [key: string]: string } = {
   'node.kubernetes.io/disk-pressure': 'must have free disk space again',
 }
 
-/** Returns the NoSchedule and NoExecute taints of a node that a pod doesn't tolerate. */
-export function untoleratedTaints(node: Node, pod: Pod): readonly Taint[] {
-  const tolerations = pod.spec?.tolerations ?? []
-  return (node.spec?.taints ?? []).filter(
-    (taint) =>
-      taint.effect !== 'PreferNoSchedule' &&
-      !tolerations.some((toleration) => tolerates(toleration, taint)),
-  )
-}
-
 function taintChanges({ node, pod }: FitContext): readonly Change[] {
-  const texts = untoleratedTaints(node, pod).map(({ key, value, effect }) => {
+  const texts = untoleratedTaints(node, pod).map((taint) => {
+    const { key } = taint
     const health = HEALTH_TAINTS[key]
     if (health) return health
-    const taint = `${key}${value ? `=${value}` : ''}:${effect}`
-    const text = `has the taint ${taint}, which the pod must tolerate`
+    const text = `has the taint ${taintText(taint)}, which the pod must tolerate`
     return key.startsWith('node-role.kubernetes.io/') ? { impractical: text } : text
   })
   return [...new Set(texts)]
@@ -167,20 +164,12 @@ function affinityChanges({ node, pod }: FitContext): readonly string[] {
     : []
 }
 
-function hostPorts(pod: Pod): readonly string[] {
-  return (pod.spec?.containers ?? []).flatMap(({ ports = [] }) =>
-    ports.flatMap(({ hostPort, protocol = 'TCP' }) =>
-      hostPort ? [`${hostPort}/${protocol}`] : [],
-    ),
-  )
-}
-
 function portChanges({ pod, pods }: FitContext): readonly string[] {
-  const requestedPorts = hostPorts(pod)
   return pods.flatMap((other) =>
-    hostPorts(other)
-      .filter((port) => requestedPorts.includes(port))
-      .map((port) => `needs port ${port}, which ${other.metadata.name} uses`),
+    takenPorts(pod, [other]).map((taken) => {
+      const [protocol, , port] = taken.split('/')
+      return `needs port ${port}/${protocol}, which ${other.metadata.name} uses`
+    }),
   )
 }
 
