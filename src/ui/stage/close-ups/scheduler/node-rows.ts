@@ -1,5 +1,5 @@
 // The model of the scheduler's close-up: what a pod asks for, and a decision as a few rows of nodes.
-import type { Pod } from '../../../../api/generated/core-v1'
+import type { NodeSelectorTerm, Pod } from '../../../../api/generated/core-v1'
 import type { SchedulingDecision } from '../../../../lab/inspections/inspection'
 import { groupBy } from '../../../../std/group-by'
 import { compareNaturally } from '../../../../std/natural-order'
@@ -92,18 +92,23 @@ export function outcomeOf({
   return scores[0]!.total === scores[1]!.total ? 'a tie, picked at random' : 'highest score'
 }
 
+export function nodeTermText({
+  matchExpressions = [],
+  matchFields = [],
+}: NodeSelectorTerm): string {
+  return [...matchExpressions, ...matchFields]
+    .map(
+      ({ key, operator, values = [] }) =>
+        `${key}${operator === 'In' ? '=' : ` ${operator} `}${values.join('|')}`,
+    )
+    .join(', ')
+}
+
 /** Lists the parts of a pod's spec that restrict or rank nodes. */
 export function demandsOf(pod: Pod): readonly string[] {
   const { nodeSelector = {}, affinity = {}, tolerations = [], volumes = [], priority } = pod.spec
   const { requiredDuringSchedulingIgnoredDuringExecution: required } = affinity.nodeAffinity ?? {}
-  const terms = required?.nodeSelectorTerms.map(({ matchExpressions = [], matchFields = [] }) =>
-    [...matchExpressions, ...matchFields]
-      .map(
-        ({ key, operator, values = [] }) =>
-          `${key}${operator === 'In' ? '=' : ` ${operator} `}${values.join('|')}`,
-      )
-      .join(', '),
-  )
+  const terms = required?.nodeSelectorTerms.map(nodeTermText)
   const ports = pod.spec.containers.flatMap((container) => container.ports ?? [])
   return [
     ...Object.entries(podRequests(pod)).map(([name, value]) => value && amountText(name, value)),

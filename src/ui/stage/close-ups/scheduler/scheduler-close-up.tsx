@@ -1,21 +1,31 @@
 import './scheduler-close-up.css'
-import { useMemo, useSyncExternalStore } from 'react'
+import { useMemo, useState, useSyncExternalStore } from 'react'
 import type { Pod } from '../../../../api/generated/core-v1'
 import { controllerOf } from '../../../../api/object'
-import type { SchedulingDecision } from '../../../../lab/inspections/inspection'
+import type { PodInspection, SchedulingDecision } from '../../../../lab/inspections/inspection'
 import type { CloseUp } from '../../../../lab/lessons/stage-direction'
+import { useTargetPods } from '../../../kinds/cluster/target-pods'
 import { useTargetObjects } from '../../../kinds/cluster/targets'
 import { componentSubject } from '../../../kinds/machine/component-catalog'
 import { shortMachineName } from '../../../kinds/machine/names'
 import { byAge } from '../../../kinds/objects/by-age'
 import { isSystemNamespace } from '../../../kinds/objects/system-namespaces'
-import { usePodInspection } from '../../../session/engine/use-inspection'
+import { useCapability } from '../../../session/capabilities'
+import { useInspections } from '../../../session/engine/use-inspection'
 import { useSession } from '../../../session/owners/contexts'
 import { useAll } from '../../../session/sources/hooks'
-import { hiddenReason, hidesMachineFaults, spoilersStore } from '../../../session/teaching/spoilers'
+import {
+  hiddenReason,
+  hidesExplanations,
+  hidesMachineFaults,
+  spoilersStore,
+} from '../../../session/teaching/spoilers'
 import { ActiveOn, ObjectChooser } from '../leader-heading'
 import { Arrow, Box, Empty, Heading, Status } from '../parts'
+import { ViewSwitch } from '../view-switch'
 import { demandsOf, nodeRowsOf, outcomeOf, undecidedText } from './node-rows'
+import { Room } from './room'
+import { candidatesOf, resourcesOf, templatePod } from './room-model'
 
 /** What each score plugin or scoring strategy favors. */
 const FAVORS: { readonly [plugin: string]: string } = {
@@ -31,8 +41,36 @@ const FAVORS: { readonly [plugin: string]: string } = {
   TaintToleration: 'fewer taints',
 }
 
+const VIEW_NAMES: { readonly [view: string]: string } = {
+  cpu: 'CPU',
+  memory: 'Memory',
+  pods: 'Pods',
+  scores: 'Scores',
+}
+
 export default function SchedulerCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
+  // Another mark starts with its own view.
+  return <Scheduler key={JSON.stringify(closeUp.mark)} closeUp={closeUp} />
+}
+
+/** Of pods that were created together, takes the one that the scheduler handled last. */
+function useLastScheduled(pods: readonly Pod[]) {
+  const candidates = useMemo(() => candidatesOf(pods), [pods])
+  const inspections = useInspections<PodInspection>(
+    (useCapability('xray') ? candidates : []).map(({ metadata: { namespace = '', name } }) => ({
+      kind: 'pod',
+      namespace,
+      name,
+    })),
+  )
+  const times = candidates.map((_, index) => inspections?.[index]?.decision?.at ?? 0)
+  const last = times.indexOf(Math.max(...times))
+  return { pod: candidates[last], inspection: inspections?.[last] }
+}
+
+function Scheduler({ closeUp }: { readonly closeUp: CloseUp }) {
   const { cluster, lab } = useSession()
+  const { objects, mark } = closeUp
   const all = useAll(cluster.pods)
   const choices = useMemo(
     () =>
@@ -41,30 +79,51 @@ export default function SchedulerCloseUp({ closeUp }: { readonly closeUp: CloseU
         .sort((a, b) => byAge(b, a)),
     [all],
   )
-  const named = useTargetObjects(closeUp.objects).findLast(
-    (each): each is Pod => each.kind === 'Pod',
+  const workload = useTargetObjects(objects).at(-1)
+  const own = useTargetPods(objects)
+  const isWorkload = workload !== undefined && workload.kind !== 'Pod'
+  const named = workload ? [workload as Pod] : []
+  const { pod, inspection } = useLastScheduled(
+    isWorkload ? own : objects ? named : choices.slice(0, 1),
   )
-  const pod = closeUp.objects ? named : choices[0]
   const machine = useSyncExternalStore(
     lab.subscribe,
     () => lab.get()?.leases.find(({ name }) => name === 'kube-scheduler')?.machine,
   )
+  const [chosenView, setView] = useState(mark ? undefined : 'scores')
   const hidden = spoilersStore.use((state) => hidesMachineFaults(state) && hiddenReason(state))
-  if (hidden) return <Empty>{hidden}</Empty>
-  const { schedulerName = 'default-scheduler' } = pod?.spec ?? {}
+  const explains = !spoilersStore.use(hidesExplanations)
+  const hasScores = useCapability('xray') && !hidden
+  if (hidden && !mark) return <Empty>{hidden}</Empty>
+  const drawn = pod ?? (workload && templatePod(workload))
+  const explained = explains ? inspection : undefined
+  const { resources, initial } = resourcesOf(drawn, mark, explained?.decision)
+  const views = hasScores ? [...resources, 'scores'] : resources
+  const view = views.find((one) => one === chosenView) ?? initial
+  const { schedulerName = 'default-scheduler' } = drawn?.spec ?? {}
   const isDefault = schedulerName === 'default-scheduler'
+  const isActive = machine !== undefined
   return (
     <>
       <Heading cards={machine && isDefault ? [componentSubject(machine, 'kube-scheduler')] : []}>
         <ObjectChooser closeUp={closeUp} shown={pod} objects={choices} />
-        {isDefault ? (
+        {!isDefault && <span className="cu-aside">schedulerName: {schedulerName}</span>}
+        {isDefault && hasScores && (view === 'scores' || !isActive) && (
           <ActiveOn machine={machine} />
-        ) : (
-          <span className="cu-aside">schedulerName: {schedulerName}</span>
         )}
+        <ViewSwitch views={views} names={VIEW_NAMES} value={view} onChange={setView} />
       </Heading>
-      {pod ? (
-        <Cycle pod={pod} isActive={machine !== undefined} />
+      {view !== 'scores' && drawn ? (
+        <Room
+          pod={drawn}
+          resource={view}
+          mark={mark}
+          inspection={explained}
+          isActive={isActive}
+          explains={explains}
+        />
+      ) : pod ? (
+        <Cycle pod={pod} inspection={inspection} isActive={isActive} />
       ) : (
         <Empty>No pod to show yet.</Empty>
       )}
@@ -72,8 +131,13 @@ export default function SchedulerCloseUp({ closeUp }: { readonly closeUp: CloseU
   )
 }
 
-function Cycle({ pod, isActive }: { readonly pod: Pod; readonly isActive: boolean }) {
-  const inspection = usePodInspection(pod.metadata.namespace ?? '', pod.metadata.name)
+interface CycleProps {
+  readonly pod: Pod
+  readonly inspection: PodInspection | undefined
+  readonly isActive: boolean
+}
+
+function Cycle({ pod, inspection, isActive }: CycleProps) {
   const { decision, isPreassigned } = inspection ?? {}
   const { nodeName } = pod.spec
   const node = nodeName ?? decision?.node

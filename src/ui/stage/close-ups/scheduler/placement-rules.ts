@@ -1,0 +1,205 @@
+// The marked field of a pod in words, and what each node has that the field refers to.
+import type {
+  Node,
+  Pod,
+  PodAffinityTerm,
+  PodSpec,
+  Toleration,
+} from '../../../../api/generated/core-v1'
+import { isPodTerminal } from '../../../../api/machinery/pod-phase'
+import { selectorMatches } from '../../../../api/machinery/selectors'
+import { taintText, tolerates } from '../../../../api/machinery/toleration'
+import type { Mark } from '../../../../lab/lessons/stage-direction'
+import { formatCount } from '../../../base/words'
+import { selectorText } from '../../../kinds/objects/relations'
+import { nodeTermText } from './node-rows'
+
+export interface Rule {
+  /** The field's value, one entry for each of its terms. Empty if the pod doesn't have the field. */
+  readonly values: readonly string[]
+  readonly sentence: string
+}
+
+/** Leaves out the prefix of a well-known label, which is long and the same for all. */
+const shorten = (text: string) => text.replace(/\b(topology\.|node\.)?kubernetes\.io\//g, '…/')
+
+function requestsRule({ containers, initContainers = [] }: PodSpec, mark: Mark): Rule {
+  const all = [...initContainers, ...containers]
+  const { requests = {} } = all.find(({ name }) => name === mark.container)?.resources ?? {}
+  return {
+    values: Object.entries(requests)
+      .filter(([name]) => name === (mark.item ?? name))
+      .map((entry) => entry.join(': ')),
+    sentence:
+      all.length > 1
+        ? `Of container ${mark.container}. A block is the request of a whole pod.`
+        : 'The scheduler counts requests, not what pods really use.',
+  }
+}
+
+/** Returns the terms of a pod's affinity and anti-affinity to other pods. */
+function podTermsOf({ affinity }: PodSpec): readonly (readonly [string, PodAffinityTerm])[] {
+  return (['podAffinity', 'podAntiAffinity'] as const).flatMap((field) => [
+    ...(affinity?.[field]?.requiredDuringSchedulingIgnoredDuringExecution ?? []).map(
+      (term) => [`${field} required`, term] as const,
+    ),
+    ...(affinity?.[field]?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(
+      ({ podAffinityTerm }) => [`${field} preferred`, podAffinityTerm] as const,
+    ),
+  ])
+}
+
+function nodeTermsOf({ affinity }: PodSpec) {
+  const { nodeAffinity: terms } = affinity ?? {}
+  return {
+    required: terms?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [],
+    preferred: (terms?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(
+      ({ preference }) => preference,
+    ),
+  }
+}
+
+function affinityRule(spec: PodSpec): Rule {
+  const { required, preferred } = nodeTermsOf(spec)
+  const values = [
+    ...(required.length > 0
+      ? [`nodeAffinity required: ${required.map(nodeTermText).join(' or ')}`]
+      : []),
+    ...preferred.map((term) => `nodeAffinity preferred: ${nodeTermText(term)}`),
+    ...podTermsOf(spec).map(
+      ([kind, { labelSelector, topologyKey }]) =>
+        `${kind}: pods ${selectorText(labelSelector) ?? ''} by ${topologyKey}`,
+    ),
+  ]
+  const prefers = values.some((value) => value.includes(' preferred: '))
+  return {
+    values: values.map(shorten),
+    sentence: prefers
+      ? 'Required terms rule out nodes, while preferred ones only score.'
+      : 'Required terms rule out nodes.',
+  }
+}
+
+function tolerationsRule({ tolerations = [] }: PodSpec): Rule {
+  // Kubernetes adds the tolerations of node conditions by itself.
+  const isAdded = ({ key, tolerationSeconds = 300 }: Toleration) =>
+    key?.startsWith('node.kubernetes.io/') && tolerationSeconds === 300
+  const own = tolerations.filter((one) => !isAdded(one))
+  const shown = own.length > 0 ? own : tolerations
+  return {
+    values: shown.map(({ key, value, effect, tolerationSeconds: seconds }) =>
+      shorten(
+        [key || 'any taint', value && `=${value}`, effect && `:${effect}`].join('') +
+          (seconds === undefined ? '' : ` for ${seconds} s`),
+      ),
+    ),
+    sentence: shown.every(({ tolerationSeconds }) => tolerationSeconds !== undefined)
+      ? 'The pod stays this long on a node that gets the taint.'
+      : "A toleration allows a tainted node, but doesn't attract the pod.",
+  }
+}
+
+function spreadRule({ topologySpreadConstraints: constraints = [] }: PodSpec): Rule {
+  const isStrict = constraints.some((one) => one.whenUnsatisfiable === 'DoNotSchedule')
+  return {
+    values: constraints.map(({ maxSkew, topologyKey, whenUnsatisfiable }) =>
+      shorten(`maxSkew ${maxSkew} by ${topologyKey}, ${whenUnsatisfiable}`),
+    ),
+    sentence: isStrict
+      ? 'A new pod may put its domain ahead by at most maxSkew.'
+      : 'Domains with fewer pods only score higher.',
+  }
+}
+
+export function ruleOf({ spec }: Pod, mark: Mark): Rule {
+  switch (mark.part) {
+    case 'nodeSelector':
+      return {
+        values: Object.entries(spec.nodeSelector ?? {}).map((label) => label.join('=')),
+        sentence: 'A node needs every label that is listed.',
+      }
+    case 'affinity':
+      return affinityRule(spec)
+    case 'tolerations':
+      return tolerationsRule(spec)
+    case 'topologySpreadConstraints':
+      return spreadRule(spec)
+    case 'priorityClassName': {
+      const { priorityClassName: name, priority, preemptionPolicy } = spec
+      return {
+        values: name ? [priority === undefined ? name : `${name}, priority ${priority}`] : [],
+        sentence:
+          preemptionPolicy === 'Never'
+            ? 'It goes ahead of lower priorities in the queue, but preempts none.'
+            : 'If no node fits, it may preempt pods with a lower priority.',
+      }
+    }
+    default:
+      return requestsRule(spec, mark)
+  }
+}
+
+interface Surroundings {
+  readonly pod: Pod
+  readonly nodes: readonly Node[]
+  readonly podsByNode: ReadonlyMap<string, readonly Pod[]>
+}
+
+function labelText({ metadata: { labels } }: Node, key: string): string {
+  return shorten(labels?.[key] === undefined ? `no ${key}` : `${key}=${labels[key]}`)
+}
+
+/** Counts the pods that a term's selector matches now, in the node's topology domain. */
+function domainText(
+  node: Node,
+  term: PodAffinityTerm,
+  { pod, nodes, podsByNode }: Surroundings,
+): string {
+  const { topologyKey: key, labelSelector, namespaces = [pod.metadata.namespace] } = term
+  const domain = node.metadata.labels?.[key]
+  if (domain === undefined || term.namespaceSelector) return labelText(node, key)
+  const matches = (other: Pod) =>
+    namespaces.some((namespace) => namespace === other.metadata.namespace) &&
+    !isPodTerminal(other) &&
+    !other.metadata.deletionTimestamp &&
+    selectorMatches(labelSelector, other.metadata.labels) &&
+    (term.matchLabelKeys ?? []).every(
+      (k) => other.metadata.labels?.[k] === pod.metadata.labels?.[k],
+    )
+  const { length } = nodes
+    .filter(({ metadata }) => metadata.labels?.[key] === domain)
+    .flatMap(({ metadata }) => podsByNode.get(metadata.name) ?? [])
+    .filter(matches)
+  const count = formatCount(length, 'matching pod')
+  return key === 'kubernetes.io/hostname' ? count : `${labelText(node, key)}: ${count}`
+}
+
+/** Returns the labels, taints or pods of a node that the field `part` is compared with. */
+export function factsOn(node: Node, part: string, around: Surroundings): readonly string[] {
+  const { spec } = around.pod
+  switch (part) {
+    case 'nodeSelector':
+      return Object.keys(spec.nodeSelector ?? {}).map((key) => labelText(node, key))
+    case 'affinity': {
+      const expressions = Object.values(nodeTermsOf(spec))
+        .flat()
+        .flatMap((term) => term.matchExpressions ?? [])
+      const labels = expressions.map(({ key }) => labelText(node, key))
+      const domains = podTermsOf(spec).map(([, term]) => domainText(node, term, around))
+      return [...new Set([...labels, ...domains])]
+    }
+    case 'tolerations': {
+      const taints = (node.spec?.taints ?? []).map((taint) => {
+        const isTolerated = spec.tolerations?.some((one) => tolerates(one, taint))
+        return shorten(`${taintText(taint)}${isTolerated ? ' tolerated' : ''}`)
+      })
+      return taints.length > 0 ? taints : ['no taint']
+    }
+    case 'topologySpreadConstraints':
+      return [
+        ...new Set(spec.topologySpreadConstraints?.map((one) => domainText(node, one, around))),
+      ]
+    default:
+      return []
+  }
+}
