@@ -2,6 +2,7 @@
 // live directory, because either could change the run.
 import type { ContainerInspection } from '../../lab/inspections/inspection'
 import type { RunningContainer } from '../../node/runtime/container'
+import { isOnLoopback, type Listener } from '../../node/runtime/network/sockets'
 import { type Shim, shimName } from '../../node/runtime/shim'
 import type { Machine } from '../../sim/machine'
 import { type Micros, seconds } from '../../sim/time'
@@ -48,6 +49,9 @@ function entriesAt(machine: Machine, path: string | undefined): readonly string[
     .map(([name, { type }]) => (type === 'folder' ? `${name}/` : name))
 }
 
+const portText = ({ port, protocol }: Listener) =>
+  protocol === 'tcp' ? `${port}` : `${port}/${protocol}`
+
 export function contentsOf(
   machine: Machine,
   container: RunningContainer,
@@ -58,9 +62,9 @@ export function contentsOf(
   const sandbox = sandboxes.find(({ containers }) => containers.includes(container))
   const listeners = sandbox?.sockets.all.filter(({ owner }) => owner === container) ?? []
   return {
-    ports: listeners.map(({ port, protocol }) =>
-      protocol === 'tcp' ? `${port}` : `${port}/${protocol}`,
-    ),
+    ports: listeners.map(portText),
+    loopbackPorts: listeners.filter(isOnLoopback).map(portText),
+    isComponent: container.component !== undefined,
     changes: (loadedRoot ? [...changesIn(loadedRoot, image.files())] : [])
       .filter(({ modified }) => modified > startedAt + startupDuration)
       .sort((a, b) => b.modified - a.modified)

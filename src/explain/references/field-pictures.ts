@@ -119,10 +119,12 @@ const childOf = (parent: unknown, key: string | number): unknown =>
 /** Returns an item's name if it has one, so that a mark survives a change of the list's order. */
 function itemOf(list: string, key: string | number, value: unknown): string {
   if (typeof key === 'string') return key
-  const name =
-    list === 'ports'
-      ? (fieldOf(value, 'containerPort') ?? fieldOf(value, 'port'))
-      : (fieldOf(value, 'name') ?? fieldOf(fieldOf(value, 'metadata'), 'name'))
+  if (list === 'ports') {
+    const number = fieldOf(value, 'containerPort') ?? fieldOf(value, 'port') ?? key
+    const protocol = fieldOf(value, 'protocol') ?? 'TCP'
+    return protocol === 'TCP' ? `${number}` : `${number}/${protocol}`
+  }
+  const name = fieldOf(value, 'name') ?? fieldOf(fieldOf(value, 'metadata'), 'name')
   return String(list === 'rules' ? key : (name ?? key))
 }
 

@@ -263,6 +263,10 @@ export interface ContainerInspection {
   readonly contents?: {
     /** The ports that its programs listen on, such as `80` or `53/udp`. */
     readonly ports: readonly string[]
+    /** Those of `ports` that accept connections only from the pod itself. */
+    readonly loopbackPorts: readonly string[]
+    /** Whether it runs a component of Kubernetes, whose ports aren't listed. */
+    readonly isComponent: boolean
     /** The latest changes to its own files since its startup, newest first. */
     readonly changes: readonly { readonly path: string; readonly isDeleted: boolean }[]
     /** The newest entries of its volumes on the node's disks, by mount path. */

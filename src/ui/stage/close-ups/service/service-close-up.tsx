@@ -1,10 +1,11 @@
 import './service.css'
-import { useMemo } from 'react'
+import { useMemo, useState } from 'react'
 import type { Pod, Service } from '../../../../api/generated/core-v1'
 import { selectorTerms } from '../../../../api/machinery/service-selector'
 import { keyOf } from '../../../../api/object'
 import { ENDPOINTSLICES } from '../../../../api/resources'
-import type { CloseUp } from '../../../../lab/lessons/stage-direction'
+import type { CloseUp, Mark } from '../../../../lab/lessons/stage-direction'
+import { useTargetPods } from '../../../kinds/cluster/target-pods'
 import { useTargetObjects } from '../../../kinds/cluster/targets'
 import { viewsOf } from '../../../kinds/cluster/views'
 import { useBlindSpot } from '../../../kinds/cluster/visibility'
@@ -24,26 +25,52 @@ import { useAll, useValue } from '../../../session/sources/hooks'
 import { hidesMachineFaults, spoilersStore } from '../../../session/teaching/spoilers'
 import { requestCounts } from '../../requests/flow-context'
 import { LastKnown, Missing, ObjectChooser } from '../object-parts'
-import { Arrow, Box, Heading, Status } from '../parts'
+import { Arrow, Box, Heading, litBy, Status } from '../parts'
+import { ViewSwitch } from '../view-switch'
 import { NodeRulesColumn } from './node-rules'
+import { type Declared, declaredPorts, serviceFor } from './port-model'
+import { Alias, DeclaredPorts, PortPath } from './port-path'
 import { fitRows, type PodRow, podRows, requestSums, splitAddress } from './service-model'
 
 const LABEL_TONES = { all: 'hue', near: 'red', none: 'grey' }
 
-/** A Service from the inside: its selector picks pods, which become endpoints and then rules. */
+const VIEW_NAMES = { ports: 'Ports', selector: 'Selector' }
+
+/**
+ * A Service from the inside: the path of its ports, or how its selector picks pods, which become
+ * endpoints and then rules. For a `containerPort`, the close-up's object is a workload.
+ */
 export default function ServiceCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
-  const service = useTargetObjects(closeUp.objects).at(-1) as Service | undefined
+  const { objects, mark } = closeUp
+  const object = useTargetObjects(objects).at(-1)
+  const pods = useTargetPods(objects)
+  const services = useAll(useSession().cluster.services)
+  if (!object) {
+    return (
+      <Missing noun={mark?.part === 'containerPort' ? 'workload' : 'Service'} target={objects} />
+    )
+  }
+  const declared = declaredPorts(object, mark)
+  const service = declared ? serviceFor(declared, services) : (object as Service)
   return service ? (
-    <ServiceDiagram service={service} />
+    // Another mark starts with its own view.
+    <ServiceDiagram key={JSON.stringify(mark)} service={service} mark={mark} declared={declared} />
   ) : (
-    <Missing noun="Service" target={closeUp.objects} />
+    <DeclaredPorts declared={declared!} pods={pods} />
   )
 }
 
-function ServiceDiagram({ service }: { readonly service: Service }) {
+interface DiagramProps {
+  readonly service: Service
+  readonly mark: Mark | undefined
+  readonly declared: Declared | undefined
+}
+
+function ServiceDiagram({ service, mark, declared }: DiagramProps) {
+  const [view, setView] = useState(mark && mark.part !== 'selector' ? 'ports' : 'selector')
   const session = useSession()
   const key = keyOf(service)
-  const { type, clusterIP, externalName, ports = [] } = service.spec ?? {}
+  const { type, clusterIP, ports = [] } = service.spec ?? {}
   const isHeadless = clusterIP === 'None'
   const isHidden = spoilersStore.use(hidesMachineFaults)
   const hasRules = useCapability('xray') && !isHidden && !isHeadless
@@ -55,25 +82,30 @@ function ServiceDiagram({ service }: { readonly service: Service }) {
     <div className="cu-service">
       <Heading hue={hue} cards={[subjectOf(service)]}>
         <ObjectChooser kind="service" chosen={service} objects={services} />
-        <b>{isHeadless ? 'headless' : clusterIP || type}</b>
-        {ports.length > 0 && (
+        {view === 'selector' && (
+          <b className="cu-aside">{isHeadless ? 'headless' : clusterIP || type}</b>
+        )}
+        {view === 'selector' && ports.length > 0 && (
           <small className="cu-aside truncate">port {portTexts.join(', ')}</small>
         )}
         {failed && <Status tone="red">Failed requests: {failed}</Status>}
         <LastKnown />
+        {type !== 'ExternalName' && (
+          <ViewSwitch
+            views={['ports', 'selector']}
+            names={VIEW_NAMES}
+            value={view}
+            onChange={setView}
+          />
+        )}
       </Heading>
       {type === 'ExternalName' ? (
-        <div className="cu-alias">
-          <Box>{service.metadata.name}</Box>
-          <Arrow>CNAME</Arrow>
-          <Box tone="accent" className="truncate">
-            {externalName}
-          </Box>
-          <small>This Service is only a DNS alias. It has no IP address or rules.</small>
-        </div>
+        <Alias service={service} mark={mark} />
+      ) : view === 'ports' ? (
+        <PortPath service={service} mark={mark} declared={declared} />
       ) : (
         <>
-          <PodColumn service={service} showsMisses={!isHidden} />
+          <PodColumn service={service} mark={mark} showsMisses={!isHidden} />
           {hasRules && <NodeRulesColumn service={key} />}
           {isHeadless && (
             <small className="cu-headless">
@@ -88,9 +120,11 @@ function ServiceDiagram({ service }: { readonly service: Service }) {
 
 function PodColumn({
   service,
+  mark,
   showsMisses,
 }: {
   readonly service: Service
+  readonly mark: Mark | undefined
   readonly showsMisses: boolean
 }) {
   const session = useSession()
@@ -107,7 +141,7 @@ function PodColumn({
   return (
     <div className="cu-service-column">
       <p className="cu-service-row">
-        <span className="cu-selector">
+        <span className="cu-selector" {...litBy(mark, 'selector')}>
           <span className="cu-label">{selector ? 'Selector' : 'No selector'}</span>
           {selector && (
             <b className="cu-tag" title={selector}>
