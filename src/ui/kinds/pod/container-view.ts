@@ -24,6 +24,7 @@ export interface ContainerView {
   /** How the container's previous run ended: its `lastState.terminated`. */
   readonly lastEnd?: {
     readonly reason?: string
+    readonly message?: string
     readonly exitCode: number
     readonly finishedAt?: string
   }

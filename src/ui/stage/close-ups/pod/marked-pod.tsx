@@ -32,6 +32,7 @@ export function MarkedPod({ pod, model, mark, template, note }: Props) {
             <li
               key={each.container.name}
               className="cu-box"
+              title={`${each.container.name}: ${each.word}`}
               aria-current={each === marked || undefined}
             >
               {each.role !== 'main' && <small>{each.role}</small>}

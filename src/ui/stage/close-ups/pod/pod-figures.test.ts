@@ -56,6 +56,20 @@ it("prefers a container's restartPolicy to the pod's", () => {
   expect([value, steps[0]?.isAbsent, steps[1]?.isAbsent]).toEqual(['OnFailure', true, false])
 })
 
+it("explains a command that can't be started, also during the back-off", () => {
+  const message = 'failed to create containerd task: exec: "nosuch": executable file not found'
+  const lastState = { terminated: { exitCode: 128, reason: 'StartError', message } }
+  const run = { name: 'web', image: '', imageID: '', ready: false, restartCount: 1, lastState }
+  const status: Pod['status'] = { containerStatuses: [run] }
+  const pod = {
+    metadata: { name: 'web', uid: '1' },
+    spec: { containers: [{ name: 'web' }] } as PodSpec,
+    status,
+  } as Pod
+  const { sentence } = podFigure(pod, podModel(pod), { mark: { part: 'command' }, isHidden: false })
+  expect(sentence).toBe('exec: "nosuch": executable file not found')
+})
+
 it('measures use against each limit that is set', () => {
   const container = { resources: { limits: { memory: '32Mi' } } }
   const actual = { usage: { cpu: 5, memory: 2 ** 23 } }

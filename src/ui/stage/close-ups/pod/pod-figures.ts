@@ -75,13 +75,22 @@ function imageFigure({ pod, marked }: Subject): FieldFigure {
   }
 }
 
+/** How the container's latest run ended. Undefined while it runs, and before its first run. */
+function latestEnd({ startedAt, exitCode, word, message, lastEnd }: ContainerModel) {
+  if (startedAt) return undefined
+  return exitCode === undefined ? lastEnd : { reason: word, message }
+}
+
 const quote = (text: string) => (text.includes('"') ? `'${text}'` : `"${text}"`)
 
 /** Joins arguments, and quotes those that a shell would split. */
 const commandLine = (words: readonly string[]) =>
   words.map((word) => (/\s|^$/.test(word) ? quote(word.trim()) : word)).join(' ')
 
-function commandFigure({ marked: { container, actual, message, word } }: Subject): FieldFigure {
+function commandFigure({ marked }: Subject): FieldFigure {
+  const { container, actual } = marked
+  const end = latestEnd(marked)
+  const startError = end?.reason === 'StartError' ? end.message : undefined
   const { command, args } = container
   const { entrypoint, cmd } = actual?.image ?? {}
   const instruction = (name: string, words?: readonly string[], note?: string): Step => ({
@@ -101,13 +110,13 @@ function commandFigure({ marked: { container, actual, message, word } }: Subject
       {
         label: 'Main process',
         text: commandLine([...program, ...rest]),
-        tone: 'blue',
+        tone: startError ? 'red' : 'blue',
+        note: startError && "can't be started",
         follows: true,
       },
     ],
     sentence:
-      (/StartError|RunContainerError/.test(word) && message) ||
-      'The container ends when this process exits.',
+      startError?.replace(/^.*: (?=exec: )/, '') ?? 'The container ends when this process exits.',
   }
 }
 
@@ -251,14 +260,17 @@ function initFigure({ model: { containers } }: Subject): FieldFigure {
   }
 }
 
-function limitsFigure({ pod, marked: { container, actual } }: Subject): FieldFigure {
+function limitsFigure({ pod, marked }: Subject): FieldFigure {
+  const { container, actual } = marked
   const limits = container.resources?.limits ?? {}
   const { usage, throttledPercent } = actual ?? {}
   const { cpu, memory } = containerUse(pod, container, usage ?? { cpu: 0, memory: 0 })
   const meters = [cpu, memory].flatMap(({ resource, used, limit }): Meter[] => {
     if (!limit) return []
     const isThrottled = resource === 'cpu' && throttledPercent !== undefined
-    const use = usage ? `uses ${usageText(resource, used)} of` : 'no use measured, limit'
+    const isKilled = resource === 'memory' && latestEnd(marked)?.reason === 'OOMKilled'
+    const idle = isKilled ? 'OOMKilled' : 'no use measured'
+    const use = usage ? `uses ${usageText(resource, used)} of` : `${idle}, limit`
     const text = `${use} ${usageText(resource, limit)}${isThrottled ? ', throttled' : ''}`
     const tone = isThrottled ? 'amber' : 'blue'
     return [{ label: resource, text, value: used, max: limit, tone, isAmount: true }]
