@@ -132,6 +132,12 @@ it("loads the tab of an app's file", () => {
   })
 })
 
+it("loads the tab of a workshop's file", () => {
+  loadLocalStorageOf('workshop-tab')
+  const { workshop } = activeTab(tabsStore(pageFixture()).getState())
+  expect(workshop).toBe('0b9f6c1e-4a7d-4e52-9c38-7d1e5a2f6b40')
+})
+
 it('opens App for the recent commands that opened Ownership and Traffic', () => {
   loadLocalStorageOf('9fb8431')
   localStorage.setItem('kubarium.palette.recent', '["arrange traffic","arrange ownership"]')
