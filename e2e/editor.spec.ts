@@ -135,6 +135,27 @@ test('applying manifests and examples', async ({ page }) => {
     await expect(page.getByTestId('progress')).toHaveCount(0)
   })
 
+  await test.step("a line's sign and its key open the line's picture, and mark both", async () => {
+    const closeUp = page.getByTestId('close-up')
+    const sign = page.getByRole('button', { name: /Show what replicas does/ })
+    await sign.click()
+    await expect(closeUp.locator('[data-lit]').first()).toBeInViewport({ ratio: 1 })
+    await expect(sign).toHaveAttribute('aria-current', 'true')
+    await editor.expectAxeClean()
+    await sign.press('ArrowDown')
+    await page.keyboard.press('Enter')
+    await expect(closeUp).toHaveAttribute('data-kind', 'pod')
+    await page.locator('.view-line', { hasText: 'replicas:' }).click({ position: { x: 40, y: 8 } })
+    await page.keyboard.press('End')
+    await page.keyboard.type('0')
+    await expect(closeUp).toHaveAttribute('data-kind', 'pod')
+    await expect(sign).toBeVisible()
+    await page.keyboard.press('Alt+Enter')
+    await expect(closeUp).toHaveAttribute('data-kind', 'controller')
+    await expect(closeUp).toContainText('Edit not applied')
+    await closeUp.getByRole('button', { name: 'Close the close-up' }).click()
+  })
+
   await test.step('fields that are stored but not simulated are marked and reported', async () => {
     const text = web(1, 'nginx:1.27').replace('    spec:\n', '    spec:\n      hostIPC: true\n')
     await editor.apply(text)

@@ -1,10 +1,12 @@
-// Applies each example over the demo. examples.txt has the results, and `-u` rewrites it.
+// Applies each example over the demo, and opens the picture of each of its lines.
+// examples.txt has the results, and `-u` rewrites it.
 import { expect, it } from 'vitest'
 import { placesText } from '../../lab/explanations/result'
 import { newClusterDefaults } from '../../lab/spec/spec'
 import { openExampleTab, requestEditorAction } from '../../ui/editor/editor-commands'
 import { examples } from '../../ui/editor/examples'
 import { beginFirstVisit } from '../../ui/welcome/welcome-state'
+import { faultyPictures } from '../page/line-pictures'
 import { renderPage } from '../page/page'
 
 /** The examples whose point is that something doesn't work. */
@@ -16,7 +18,7 @@ const transcript: string[] = []
 
 const needsAddOns = /Ingress|Gateway|HorizontalPodAutoscaler|PersistentVolume|ReadWrite/
 
-it.each(examples)('DG11: $id ends with a result', async (example) => {
+it.each(examples)('DG11: $id ends with a result, and its lines have pictures', async (example) => {
   const spec = { masters: 1, ...(needsAddOns.test(example.yaml) && newClusterDefaults) }
   const page = await renderPage({ spec, run: { isFirstVisit: true } })
   beginFirstVisit(page.session)
@@ -45,6 +47,7 @@ it.each(examples)('DG11: $id ends with a result', async (example) => {
       .replace(/[\d.]{7,}|\d+(%|Ki)|worker-\d/g, '…')
       .trim(),
   )
+  expect(await faultyPictures(page)).toEqual([])
 })
 
 it('has these results', () => expect(transcript.join('\n')).toMatchFileSnapshot('examples.txt'))
