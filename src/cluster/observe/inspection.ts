@@ -17,8 +17,10 @@ import type {
 } from '../../lab/inspections/inspection'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import type { Kubelet } from '../../node/kubelet/kubelet'
+import { describeRun } from '../../node/runtime/container-diagnosis'
 import type { Containerd } from '../../node/runtime/containerd'
 import { runtimeProcess } from '../../node/runtime/runtime-kind'
+import { type Shim, shimName } from '../../node/runtime/shim'
 import type { Machine } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'
 import { memberOn, newestMember } from '../etcd-members'
@@ -145,7 +147,7 @@ function containersAt({ machine, uid }: PodLocation): readonly ContainerInspecti
     const running = runtimeOf(machine)?.runningContainer(uid, container.name)
     return {
       ...container,
-      ...runtimeOf(machine)?.describeLatestRun(uid, container.name),
+      ...describeLatestRun(machine, uid, container.name),
       ...(used && { usage: { cpu: Math.round(used.cpuMillis), memory: used.workingSetBytes } }),
       ...(lastOutput && { lastOutput }),
       ...(running && { contents: contentsOf(machine, running) }),
@@ -224,4 +226,11 @@ export function inspect(
   if (request.kind === 'userChanges') return inspectUserChanges(sim.causes)
   const machine = sim.machine(request.machine)
   return machine && inspectMachine(machine, leaderInspectors(sim, spec))
+}
+
+/** Undefined if the container has had no run. */
+function describeLatestRun(machine: Machine, podUid: string, name: string) {
+  const [runtime, shim] = [runtimeOf(machine), programOf<Shim>(machine, shimName)]
+  const run = runtime?.pod(podUid).containers.findLast(({ config }) => config.name === name)
+  return run && runtime && shim && describeRun(run, shim, runtime.imageStore())
 }

@@ -43,11 +43,11 @@ export interface ContainerdOptions extends ShimOptions {
  */
 export function nativePrograms(
   options: ContainerdOptions,
-  pod: SandboxConfig,
-  image: string,
+  { pod, config, image }: NewContainer,
 ): NativePrograms | undefined {
+  if (image.isStandIn) return undefined
   const { processPrograms, processServices, podPrograms } = options
-  const repository = currentRepository(repositoryOf(parseImageName(image)))
+  const repository = currentRepository(repositoryOf(parseImageName(config.image)))
   const mayBeProcess =
     (pod.hostNetwork && pod.namespace === 'kube-system') || repository.endsWith('/kube-scheduler')
   const processProgram = mayBeProcess ? processPrograms?.[repository] : undefined
@@ -69,7 +69,7 @@ export function preloadPrograms(
   options: ContainerdOptions,
   { pod, config, image }: NewContainer,
 ): void {
-  if (nativePrograms(options, pod, config.image)) return
+  if (nativePrograms(options, { pod, config, image })) return
   const isPlainNginx = image.repository.endsWith('/nginx') && !config.command && !config.args
   if (!isPlainNginx) env.preload(utilitiesModule)
   if (hasLazyServer(image)) env.preload(serversModule)

@@ -8,7 +8,7 @@ import type { PortService } from '../../userland/net/network'
 import type { CompletionContext } from '../../userland/shell/language/typing/completion-context'
 import { AttachedSandbox } from './attached-sandbox'
 import type { RunningContainer } from './container'
-import { type ContainerDiagnosis, describeRun, diagnose } from './container-diagnosis'
+import { type ContainerDiagnosis, diagnose } from './container-diagnosis'
 import { ContainerRecords } from './container-records'
 import type { ContainerExit } from './container-state'
 import { resolveContainerUser } from './container-user'
@@ -42,10 +42,11 @@ import {
 } from './cri'
 import { done, failure, success } from './cri-results'
 import { recordExit } from './exit-step'
+import { guessedPartOf } from './guessed-part'
 import { validateImageMounts } from './images/image-mounts'
 import { type ImagePull, ImageStore } from './images/image-store'
 import { UserImages } from './images/user-images'
-import { guessedPartOf, validateCommand } from './launch'
+import { validateCommand } from './launch'
 import { validateMountPoints } from './mount-points'
 import { loadPlugins, setUpPodNetwork, watchCniFiles } from './network/cni'
 import { dispatchPayload } from './network/dispatch'
@@ -219,12 +220,6 @@ export class Containerd implements Process, Cri {
     return new Map(runs.map((one) => [one.config.name, diagnose(one, this.#shim, this.#images)]))
   }
 
-  /** Describes a container's latest run for the lab. Undefined if it has had none. */
-  describeLatestRun(podUid: string, name: string): ReturnType<typeof describeRun> | undefined {
-    const run = this.#records.pod(podUid).containers.findLast(({ config }) => config.name === name)
-    return run && describeRun(run, this.#shim, this.#images)
-  }
-
   runPodSandbox(config: SandboxConfig): Future<CriResult<SandboxStatus>> {
     return this.#withLatency(this.#env.random.between(118, 122), () => {
       if (!handlers.has(config.handler ?? '')) {
@@ -335,9 +330,7 @@ export class Containerd implements Process, Cri {
         )
       }
       const [{ config }, { image }] = [status, manifest]
-      const native = image.isStandIn
-        ? undefined
-        : nativePrograms(this.#options, sandbox.config, config.image)
+      const native = nativePrograms(this.#options, { pod: sandbox.config, config, image })
       const request = { config, image, imageFiles: this.#imageFiles, native }
       const running = this.#shim.create(id, sandbox, request)
       const now = this.#env.clock.wall()

@@ -7,9 +7,7 @@ import { type Image, isPartial } from '../../userland/images/image'
 import { defaultPath, type Executable, findExecutable } from '../../userland/shell/execute'
 import type { Computer } from '../../userland/shell/process'
 import { argvOf } from './command'
-import { type ContainerdOptions, type NewContainer, nativePrograms } from './containerd-options'
-import type { ContainerConfig, ContainerStatus } from './cri'
-import { argsFor } from './pod-program'
+import type { ContainerConfig } from './cri'
 import type { Userland } from './userland'
 
 export type Launch =
@@ -95,7 +93,7 @@ export function validateCommand(image: Image, config: ContainerConfig): string |
   return launch.ok || launch.isBroken ? undefined : launch.why
 }
 
-function resolveInitCommand(
+export function resolveInitCommand(
   image: Image,
   config: ContainerConfig,
   programs: Pick<Computer, 'program' | 'fallback'>,
@@ -115,25 +113,4 @@ export function createFallback(
   const configMounts = config.mounts?.filter(({ configVolume }) => configVolume) ?? []
   const configDirectories = configMounts.map(({ path }) => path.replace(/\/$/, ''))
   return new ImageFallback({ image, computer, configDirectories })
-}
-
-/**
- * Returns how much of a container is a guess: its `program`, or only `details` that a partial
- * description lacks. Undefined if the image is completely described, or described by the user.
- */
-export function guessedPartOf(
-  options: ContainerdOptions,
-  { pod, config, image }: NewContainer,
-): ContainerStatus['guessed'] {
-  if (!isPartial(image) || image.isUserDescribed) return undefined
-  // An add-on's own program, such as flanneld, is no guess, whatever else its image has.
-  const native = !image.isStandIn && nativePrograms(options, pod, config.image)?.podProgram
-  if (native && argsFor(native, argvOf(image, config))) return undefined
-  const { userland } = options
-  const program = (name: string) => userland().findProgram(image, name)
-  const fallback = createFallback(userland(), { image, config, computer: { program } })
-  const launch = resolveInitCommand(image, config, { program, fallback })
-  const isUnknown =
-    launch.ok && [fallback.unknownProgram, program('guess')].includes(launch.value.program)
-  return isUnknown ? 'program' : 'details'
 }
