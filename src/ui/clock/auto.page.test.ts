@@ -70,8 +70,9 @@ it('finishes an Apply whose editor is closed during a beat', async () => {
   await page.user.click(page.get('apply'))
   await page.shows(() => expect(page.get('graph').dataset.beat).toBeDefined())
   await page.press('m', page.get('page-menu-toggle'))
-  expect(page.has('editor')).toBe(false)
+  expect(page.select('#editor-panel').hidden).toBe(true)
   await page.untilReady('two', 1)
+  await page.shows(() => expect(page.has('editor')).toBe(false))
 })
 
 it('holds nothing for an outside client, or in an exercise', async () => {

@@ -41,7 +41,7 @@ spec: { containers: [{ name: cache, image: "redis:7", env: [{ name: TZ, value: U
   await page.command({ type: 'typeLine', session: 'test', line: move })
   await page.advance('1m')
   if (page.has('more-messages')) await page.click('more-messages')
-  expect(page.text('narrator')).toContain("The scheduler on master-1 isn't running")
+  expect(page.text('narrator')).toContain("On master-1, its manifest isn't in")
 })
 
 it("keeps the task above a file that shares the lesson's column", async () => {
