@@ -561,6 +561,8 @@ export class Cluster {
       return { ...request, manifests, commands: this.actions.terminalCommands }
     }
     if (request.kind === 'apiRequests') return extras().inspectRequests(this.sim, requestLog)
+    if (request.kind === 'configuration')
+      return extras().inspectConfiguration(this.sim, this.spec, request)
     if (request.kind === 'raft') return extras().inspectRaft(this.sim, this.spec, requestLog)
     return inspect(this.sim, this.spec, request)
   }

@@ -33,6 +33,7 @@ import { ImagePlaces } from './image-places'
 import { loginOptions } from './login-options'
 import { machineNetwork } from './machine-network'
 import { Diagnoser } from './observe/diagnoser'
+import { inspectConfiguration } from './observe/pod-configuration'
 import { inspectRaft } from './observe/raft-logs'
 import { inspectRequests } from './observe/request-tracks'
 import { inspectChartFiles } from './workstation/home-charts'
@@ -83,7 +84,8 @@ export const extras = {
   // The writes at which a `step` stops, and their summary.
   isObjectWrite,
   describeWrites,
-  // The data of the close-ups of the API server and etcd.
+  // The data of the close-ups of the API server, etcd and a pod's configuration.
+  inspectConfiguration,
   inspectRaft,
   inspectRequests,
 }

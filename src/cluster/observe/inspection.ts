@@ -115,7 +115,7 @@ interface PodLocation {
  * Finds the machine whose container runtime has a pod of this name. Prefers the pod with the given
  * UID, and falls back to a leftover pod with the same name.
  */
-function locatePod(
+export function locatePod(
   sim: Simulation,
   namespace: string,
   name: string,
@@ -157,14 +157,19 @@ function containersAt({ machine, uid }: PodLocation): readonly ContainerInspecti
   })
 }
 
+/** Reads a pod (`namespace/name`) from etcd. Undefined if it doesn't exist, or no member runs. */
+export function storedPod(sim: Simulation, spec: ClusterSpec, pod: string): Pod | undefined {
+  const stored = newestMember(sim, spec)?.peek(`/registry/pods/${pod}`)
+  return stored?.find(({ key }) => key.endsWith(`/${pod}`))?.value as Pod | undefined
+}
+
 function inspectPod(
   sim: Simulation,
   spec: ClusterSpec,
   namespace: string,
   name: string,
 ): PodInspection | undefined {
-  const stored = newestMember(sim, spec)?.peek(`/registry/pods/${namespace}/${name}`)
-  const pod = stored?.find(({ key }) => key.endsWith(`/${name}`))?.value as Pod | undefined
+  const pod = storedPod(sim, spec, `${namespace}/${name}`)
   const location = locatePod(sim, namespace, name, runtimeUidOf(pod))
   if (!pod && !location) return undefined
   const decision = decisionAbout(sim, `${namespace}/${name}`)

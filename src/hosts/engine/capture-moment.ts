@@ -1,7 +1,9 @@
+import type { Pod } from '../../api/generated/core-v1'
 import { NODEMETRICS, PODMETRICS } from '../../api/metrics'
 import { type KubeObject, resourcePath } from '../../api/object'
 import type { Cluster } from '../../cluster/cluster'
 import { inspectController } from '../../cluster/observe/controller-inspection'
+import { hasConfiguration } from '../../explain/references/configuration'
 import type { StoryAnchor } from '../../lab/explanations/story'
 import type { InspectRequest } from '../../lab/inspections/inspection'
 import { inspectionKey, type Moment } from '../../lab/runs/moment'
@@ -87,7 +89,8 @@ function stageRequests(objects: readonly KubeObject[]): readonly Request[] {
     { kind: 'charts' },
   ]
   const counts = new Map<string, number>()
-  for (const { kind = '', metadata } of objects) {
+  for (const object of objects) {
+    const { kind = '', metadata } = object
     const { namespace = '', name } = metadata
     const count = counts.get(kind) ?? 0
     counts.set(kind, count + 1)
@@ -95,6 +98,8 @@ function stageRequests(objects: readonly KubeObject[]): readonly Request[] {
     requests.push({ kind: 'controller', object: { kind, namespace, name } })
     const inspection = inspectionKinds.get(kind)
     if (inspection) requests.push({ kind: inspection, namespace, name })
+    if (kind === 'Pod' && hasConfiguration(object as Pod))
+      requests.push({ kind: 'configuration', namespace, name })
   }
   return requests
 }

@@ -6,6 +6,7 @@ import type { LabCommand } from '../commands/commands'
 import type { StoryAnchor } from '../explanations/story'
 import type { UserObjectsInspection } from '../runs/user-objects'
 import type { ChartFilesRequest, ChartInspection, HelmRequest } from './charts'
+import type { ConfigurationInspection, ConfigurationRequest } from './configuration'
 import type { GapsInspection, GapsRequest } from './gaps'
 import type { HistoryInspection, HistoryRequest, IncidentsInspection } from './history'
 import type { LinesInspection, LinesRequest, SupportInspection, SupportRequest } from './lines'
@@ -19,6 +20,7 @@ import type { ApiRequestsInspection, RaftInspection } from './store-inspection'
 export type InspectRequest =
   | LinesRequest
   | GapsRequest
+  | ConfigurationRequest
   | SupportRequest
   | { readonly kind: 'machine'; readonly machine: string }
   | { readonly kind: 'pod'; readonly namespace: string; readonly name: string }
@@ -360,6 +362,7 @@ export type Inspection =
   | AutoscalerInspection
   | CompletionInspection
   | ComponentInspection
+  | ConfigurationInspection
   | ControllerInspection
   | FilesInspection
   | CarryOver

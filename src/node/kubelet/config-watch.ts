@@ -16,6 +16,19 @@ export interface ConfigSource {
   readonly name: string
 }
 
+interface ConfigCopy {
+  readonly kind: 'ConfigMap' | 'Secret'
+  readonly object: ConfigMap | Secret
+  /** Whether its watch has ended, because it is immutable. */
+  readonly isFrozen: boolean
+}
+
+/** The node's copies of a pod's ConfigMaps and Secrets, and `PodVolumes.refreshAt`, for the lab. */
+export interface ConfigSummary {
+  readonly refreshAt: Micros | undefined
+  readonly copies: readonly ConfigCopy[]
+}
+
 interface Watched {
   readonly informer: Informer<ConfigMap | Secret>
   /** One for each reference by a pod on this node. The entry is dropped with the last. */
@@ -77,6 +90,14 @@ export class ConfigWatch {
   peek<T extends ConfigMap | Secret>(source: ConfigSource): T | undefined {
     const store = this.#watched.get(keyOfSource(source))?.informer.store
     return store?.get(`${source.namespace}/${source.name}`) as T | undefined
+  }
+
+  /** Like `peek`, with the state of the watch. */
+  copyOf(source: ConfigSource): ConfigCopy | undefined {
+    const object = this.peek(source)
+    const kind = source.ref.resource === 'secrets' ? 'Secret' : 'ConfigMap'
+    const isFrozen = this.#watched.get(keyOfSource(source))?.informer.isStopped === true
+    return object && { kind, object, isFrozen }
   }
 
   *#waitForSync(informer: Watched['informer'] | undefined): Task<void> {

@@ -17,7 +17,7 @@ import { admitPod } from './admission'
 import { AllocationManager } from './allocation-manager'
 import { Backoff } from './backoff'
 import { CertificateManager } from './certificate-manager'
-import { ConfigWatch } from './config-watch'
+import { type ConfigSummary, ConfigWatch } from './config-watch'
 import { durationOf, flagDefaults, periodOf } from './configuration'
 import { ImagePuller } from './containers/image-puller'
 import { ServiceEnvironments } from './containers/service-environment'
@@ -229,6 +229,11 @@ export class Kubelet implements Process, ShutdownInhibitor {
    */
   containerSummaries(uid: string): ContainerSummary[] | undefined {
     return this.#workers.get(uid)?.summaries()
+  }
+
+  /** Returns a pod's ConfigMaps and Secrets for the lab. Undefined if this kubelet has no such pod. */
+  configSummary(uid: string): ConfigSummary | undefined {
+    return this.#workers.get(uid)?.configSummary()
   }
 
   /** Returns the static pods, and the manifests that define none, for the diagnosis. */

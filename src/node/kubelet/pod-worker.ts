@@ -8,6 +8,7 @@ import { jsonEqual } from '../../std/json-equal'
 import type { ContainerStatus, Cri } from '../runtime/cri'
 import { type Footprint, footprintOf } from './admission'
 import { addJitter, crashBackoffKey, syncRetryDelay } from './backoff'
+import type { ConfigSummary } from './config-watch'
 import { periodOf } from './configuration'
 import { ContainerStarter } from './containers/container-starter'
 import { prepareDynamicResources } from './containers/dynamic-resources'
@@ -126,6 +127,10 @@ export class PodWorker {
       const backOffUntil = this.#context.env.clock.monotonic() + remaining
       return { name: container.name, probes, backOffUntil }
     })
+  }
+
+  configSummary(): ConfigSummary {
+    return this.#volumes.summary()
   }
 
   /** Returns what the kubelet knows about the pod, also while it can't report that to the API. */

@@ -22,7 +22,17 @@ import type { ObjectAction } from './action'
 import { workloadAt } from './workloads/workload'
 
 /** The close-ups that can draw from API objects alone. */
-const API_ONLY_KINDS: readonly CloseUp['kind'][] = ['pod', 'service']
+const API_ONLY_KINDS: readonly CloseUp['kind'][] = ['pod', 'service', 'configuration', 'claim']
+
+/** The close-ups of the core group's resources. */
+const KINDS_BY_RESOURCE: { readonly [resource: string]: CloseUp['kind'] } = {
+  pods: 'pod',
+  services: 'service',
+  configmaps: 'configuration',
+  secrets: 'configuration',
+  persistentvolumeclaims: 'claim',
+  persistentvolumes: 'claim',
+}
 
 export const needsOfCloseUp = ({ kind }: CloseUp): Capability | undefined =>
   API_ONLY_KINDS.includes(kind) ? undefined : 'xray'
@@ -46,10 +56,9 @@ function closeUpOf(session: Session, subject: Subject): CloseUp | undefined {
   const objects = { type: 'objects', resource, namespace, name } as const
   const object = findObject(session, path)
   if (object && concernsScript(object)) return { kind: 'controller', objects }
-  if (group === '' && resource === 'pods') return { kind: 'pod', objects }
-  if (group === '' && resource === 'services') return { kind: 'service', objects }
-  const isReconciled =
-    workloadAt(path) || /^(horizontalpodautoscalers|persistentvolumeclaims)$/.test(resource)
+  const kind = group === '' ? KINDS_BY_RESOURCE[resource] : undefined
+  if (kind) return { kind, objects }
+  const isReconciled = workloadAt(path) || resource === 'horizontalpodautoscalers'
   return isReconciled ? { kind: 'controller', objects } : undefined
 }
 

@@ -6,6 +6,7 @@ import { jsonEqual } from '../../../std/json-equal'
 import { machineFiles } from '../../../userland/files/machine-files'
 import type { Cri } from '../../runtime/cri'
 import { addJitter } from '../backoff'
+import type { ConfigSummary } from '../config-watch'
 import { periodOf } from '../configuration'
 import { nodeAddresses } from '../options'
 import type { PodContext } from '../pod-context'
@@ -75,6 +76,13 @@ export class PodVolumes {
   get refreshAt(): Micros | undefined {
     const isBehind = this.#isStale || this.#retryDelay !== mountRetryMin
     return isBehind && this.#updateTimer ? this.#updateAt : undefined
+  }
+
+  summary(): ConfigSummary {
+    const { pod } = this.#owner
+    const sources = [...configSources(pod), ...startSources(pod)]
+    const copies = sources.flatMap((source) => this.#context.configs.copyOf(source) ?? [])
+    return { refreshAt: this.refreshAt, copies }
   }
 
   /**

@@ -17,7 +17,7 @@ import { claimView, type DiskView, unclaimedVolumeView } from './disk-view'
 
 const STORAGE_API = 'storage.k8s.io/v1'
 
-const ACCESS_MODES: { readonly [mode: string]: string } = {
+export const ACCESS_MODES: { readonly [mode: string]: string } = {
   ReadWriteOnce: 'one node at a time',
   ReadWriteOncePod: 'one pod at a time',
   ReadOnlyMany: 'many nodes, read-only',
@@ -99,9 +99,11 @@ function sourceText({ spec }: PersistentVolume): string {
   return hostPath ? `${hostPath.path} on the pod's node` : 'see the YAML'
 }
 
+export const volumePhase = ({ status }: PersistentVolume): string => status?.phase ?? 'Pending'
+
 export const persistentVolume = {
   status(volume, { storage }) {
-    const word = volume.status?.phase ?? 'Pending'
+    const word = volumePhase(volume)
     if (!storage)
       return { tone: word === 'Bound' ? 'green' : 'grey', word, sentence: `Its phase is ${word}.` }
     const { tone, sentence, brief } = volumeView(volume, storage)

@@ -14,7 +14,7 @@ export const closeUpBodies: { readonly [kind in CloseUp['kind']]: ComponentType<
   cloud: lazyComponent(() => import('./controller/cloud-close-up')),
   scheduler: lazyComponent(() => import('./scheduler/scheduler-close-up')),
   pod: lazyComponent(() => import('./pod/pod-close-up')),
-  configuration: lazyComponent(() => import('./pod/pod-close-up')),
-  claim: lazyComponent(() => import('./pod/pod-close-up')),
+  configuration: lazyComponent(() => import('./configuration/configuration-close-up')),
+  claim: lazyComponent(() => import('./claim/claim-close-up')),
   service: lazyComponent(() => import('./service/service-close-up')),
 }

@@ -1,0 +1,233 @@
+// One chain: the pod, the claim, the volume and the disk.
+import type { ReactNode } from 'react'
+import type { PersistentVolume, PersistentVolumeClaim } from '../../../../api/generated/core-v1'
+import { keyOf } from '../../../../api/object'
+import { PERSISTENTVOLUMECLAIMS } from '../../../../api/resources'
+import { classNameOf } from '../../../../api/storage/claims'
+import type { StorageObjects } from '../../../../explain/storage/storage-objects'
+import type { PodInspection } from '../../../../lab/inspections/inspection'
+import type { Mark } from '../../../../lab/lessons/stage-direction'
+import { useBlindSpot } from '../../../kinds/cluster/visibility'
+import { shortPodName, withShortPodNames } from '../../../kinds/pod/names'
+import {
+  claimPhaseView,
+  claimView,
+  type DiskView,
+  unclaimedVolumeView,
+} from '../../../kinds/storage/disk-view'
+import { volumeWaitsOf } from '../../../kinds/storage/disks'
+import { canExplainStorage } from '../../../kinds/storage/storage-index'
+import { ACCESS_MODES, volumePhase } from '../../../kinds/storage/storage-kinds'
+import { useHue, workloadKeyOf } from '../../../kinds/workloads/hues'
+import { useCapability } from '../../../session/capabilities'
+import { useInspections } from '../../../session/engine/use-inspection'
+import { useSession } from '../../../session/owners/contexts'
+import { useValue } from '../../../session/sources/hooks'
+import { usePodView } from '../../pods/pod-hooks'
+import { Arrow, Box, litBy, Status } from '../parts'
+import type { Chain } from './claim-model'
+
+interface Props {
+  readonly chain: Chain
+  readonly mark: Mark | undefined
+  readonly storage: StorageObjects
+  readonly namespace: string
+  /** Whether causes are hidden. */
+  readonly isHidden: boolean
+  /** Whether the marked fields are the volume's, and not the claim's. */
+  readonly isAboutVolume: boolean
+  /** Whether the row above has the same details, so that this one leaves them out. */
+  readonly isRepeated: boolean
+}
+
+export function ChainRow(props: Props) {
+  const { chain, storage, namespace, isHidden } = props
+  const { claim, volume, pods } = chain
+  const session = useSession()
+  const canExplain = canExplainStorage(session, namespace) && !isHidden
+  const view = claim && (canExplain ? claimView(claim, storage) : claimPhaseView(claim))
+  const waits = useValue(volumeWaitsOf(session))
+  const wait = pods.map((pod) => waits[keyOf(pod)]).find((one) => one?.isBlocked)
+  const trouble = wait?.sentence ?? (view?.tone === 'amber' ? view.sentence : undefined)
+  return (
+    <div className="cu-chain" data-testid="claim-chain">
+      <PodBox {...props} />
+      <Arrow />
+      <ClaimBox {...props} />
+      <Arrow />
+      {volume ? (
+        <>
+          <VolumeBox {...props} volume={volume} />
+          <Arrow />
+          <DiskBox {...props} volume={volume} view={view} />
+          {canExplain && trouble && (
+            <p>
+              <Status tone="amber">{withShortPodNames(trouble)}</Status>
+            </p>
+          )}
+        </>
+      ) : (
+        <Box className="cu-no-volume" look="absent">
+          <b>{view?.tone === 'green' ? `Volume ${claim?.spec.volumeName}` : 'No volume.'}</b>{' '}
+          {canExplain && view && withShortPodNames(view.sentence)}
+        </Box>
+      )}
+    </div>
+  )
+}
+
+/** A marked field, with its value and what it means. */
+function Field({ name, value, children }: FieldProps) {
+  return (
+    <span>
+      <code>
+        <b>{name}</b>: {value}
+      </code>{' '}
+      {children && <small>{children}</small>}
+    </span>
+  )
+}
+
+interface FieldProps {
+  readonly name: string
+  readonly value: string | number | undefined
+  readonly children?: ReactNode
+}
+
+function AccessModes({
+  object,
+  isHidden,
+}: {
+  readonly object: PersistentVolumeClaim | PersistentVolume
+  readonly isHidden: boolean
+}) {
+  const modes = object.spec?.accessModes ?? []
+  return (
+    <Field name="accessModes" value={modes.join(', ')}>
+      {!isHidden && modes.map((mode) => ACCESS_MODES[mode]).join('; ')}
+    </Field>
+  )
+}
+
+function PodBox({ chain, mark, isRepeated }: Props) {
+  const { pods, paths, volumeName } = chain
+  const [pod] = pods
+  const hue = useHue('workloads', pod ? workloadKeyOf(pod) : '')
+  const word = usePodView(pod ? keyOf(pod) : '')?.view.word
+  const nodes = [...new Set(pods.flatMap(({ spec }) => spec.nodeName ?? []))]
+  const lit = volumeName ? litBy(mark, 'volume', { item: volumeName }) : {}
+  const where = nodes.length > 2 ? `${nodes.length} nodes` : nodes.join(' and ')
+  return (
+    <Box data-hue={hue} tone={pod && 'hue'} look={pod ? undefined : 'absent'} {...lit}>
+      <span>
+        <b>{pods.length > 1 ? `${pods.length} pods` : pod ? shortPodName(pod) : 'No pod'}</b>{' '}
+        <small>
+          {where && `on ${where} `}
+          {pods.length === 1 && word !== 'Ready' && word !== 'Running' && word}
+        </small>
+      </span>{' '}
+      {volumeName && !isRepeated && (
+        <span>
+          {'data-lit' in lit && <small>volume {volumeName} </small>}
+          {paths.length > 0 ? <code>{paths.join(', ')}</code> : <small>not mounted</small>}
+        </span>
+      )}
+    </Box>
+  )
+}
+
+const CLAIM_FIELDS = ['resources', 'accessModes', 'storageClassName', 'volumeName']
+
+function ClaimBox({ chain, mark, storage, namespace, isHidden, isAboutVolume, isRepeated }: Props) {
+  const { claim, claimName, set, volumeName, volume } = chain
+  const blindSpot = useBlindSpot(PERSISTENTVOLUMECLAIMS, namespace)
+  const fromTemplate = set ? litBy(mark, 'volumeClaimTemplates', { item: volumeName }) : {}
+  const lit = { ...fromTemplate, ...(!isAboutVolume && litBy(mark, CLAIM_FIELDS)) }
+  const part = 'data-lit' in lit && !isRepeated ? mark?.part : undefined
+  const template = part === 'volumeClaimTemplates' && <Field name={part} value={volumeName} />
+  if (!claim) {
+    const reason = volume && !isHidden && unclaimedVolumeView(volume, storage).sentence
+    return (
+      <Box look="absent" {...lit}>
+        <b>{blindSpot ?? `No claim ${claimName ?? ''}`}</b> {template}
+        {reason && !blindSpot && <small>{reason}</small>}
+      </Box>
+    )
+  }
+  const { resources, accessModes = [], volumeName: named } = claim.spec
+  const size = resources?.requests?.storage
+  const { tone, brief } = claimPhaseView(claim)
+  return (
+    <Box {...lit}>
+      <span>
+        Claim <b>{claimName}</b>{' '}
+        <Status tone={tone}>{claim.metadata.deletionTimestamp ? 'Terminating' : brief}</Status>
+      </span>{' '}
+      {template}
+      {part === 'resources' && <Field name="resources.requests.storage" value={size} />}
+      {part === 'accessModes' && <AccessModes object={claim} isHidden={isHidden} />}
+      {part === 'storageClassName' && <Field name={part} value={classNameOf(claim) || '""'} />}
+      {part === 'volumeName' && <Field name={part} value={named} />}
+      {!isRepeated && (!part || template) && (
+        <small>
+          asks for {size} · {accessModes.join(', ')}
+        </small>
+      )}
+    </Box>
+  )
+}
+
+type VolumeProps = Props & { readonly volume: PersistentVolume }
+
+function VolumeBox({ volume, chain, mark, isHidden, isAboutVolume, isRepeated }: VolumeProps) {
+  const lit = isAboutVolume ? litBy(mark, ['capacity', 'accessModes']) : {}
+  const part = 'data-lit' in lit ? mark?.part : undefined
+  const size = volume.spec?.capacity?.storage
+  const className = classNameOf(volume)
+  const { name } = volume.metadata
+  return (
+    <Box {...lit}>
+      <span>
+        Volume <b title={name}>{name.replace(/^(pvc-\w{4})[\w-]{32}$/, '$1…')}</b>{' '}
+        {!chain.claim && <small>{volumePhase(volume)}</small>}
+      </span>{' '}
+      {part === 'capacity' && <Field name={part} value={size} />}
+      {part === 'accessModes' && <AccessModes object={volume} isHidden={isHidden} />}
+      {!isRepeated && !part && (
+        <small>
+          {size} · {className ? `class ${className}` : 'no class'}
+        </small>
+      )}
+    </Box>
+  )
+}
+
+function DiskBox({ volume, chain, view, isRepeated }: VolumeProps & { readonly view?: DiskView }) {
+  const { nfs, hostPath, local } = volume.spec ?? {}
+  const directory = hostPath ?? local
+  const pods = useCapability('xray') && !isRepeated ? chain.pods.slice(0, 1) : []
+  const [inspection] =
+    useInspections<PodInspection>(
+      pods.map(({ metadata: { namespace = '', name } }) => ({ kind: 'pod', namespace, name })),
+    ) ?? []
+  const files = inspection?.containers
+    .flatMap(({ contents }) => chain.paths.map((path) => contents?.mounts[path]))
+    .find((names) => names?.length)
+  const isOnNode = view?.node && (view.isAttached || directory)
+  const place = isOnNode
+    ? `${directory ? 'on' : 'attached to'} ${view.node}`
+    : view?.tone === 'green'
+      ? ''
+      : view?.brief
+  return (
+    <Box>
+      <span>
+        <b>{nfs ? 'NFS export' : directory ? 'Directory' : 'Disk'}</b> <small>{place}</small>
+      </span>{' '}
+      {!isRepeated && (nfs ?? directory) && (
+        <code>{nfs ? `${nfs.server}:${nfs.path}` : directory?.path}</code>
+      )}
+      {files && <small className="truncate">has {files.join(', ')}</small>}
+    </Box>
+  )
+}

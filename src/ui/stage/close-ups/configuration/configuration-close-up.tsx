@@ -1,0 +1,155 @@
+import './configuration.css'
+import { Eye, EyeOff } from 'lucide-react'
+import { useMemo, useState } from 'react'
+import type { ConfigMap, Pod, Secret } from '../../../../api/generated/core-v1'
+import { isPodActive } from '../../../../api/machinery/pod-phase'
+import { CONFIGMAPS, PODS, SECRETS } from '../../../../api/resources'
+import { hasConfiguration } from '../../../../explain/references/configuration'
+import { templateOf } from '../../../../explain/references/pod-template'
+import { isListedSecret } from '../../../../lab/host/attachment'
+import type { ConfigurationInspection } from '../../../../lab/inspections/configuration'
+import type { CloseUp } from '../../../../lab/lessons/stage-direction'
+import { resolveResource } from '../../../../lab/lessons/stage-targets'
+import { useTargetPods } from '../../../kinds/cluster/target-pods'
+import { useTargetObjects } from '../../../kinds/cluster/targets'
+import { useBlindSpot } from '../../../kinds/cluster/visibility'
+import { isRedacted, usesConfig } from '../../../kinds/others/config'
+import { useCapability } from '../../../session/capabilities'
+import { useInspections } from '../../../session/engine/use-inspection'
+import { subjectOf } from '../../../session/objects/object-path'
+import { useSession } from '../../../session/owners/contexts'
+import { useAll } from '../../../session/sources/hooks'
+import { hidesExplanations, spoilersStore } from '../../../session/teaching/spoilers'
+import { useFitting } from '../fitting'
+import { LastKnown, Missing } from '../object-parts'
+import { Box, Heading, litBy } from '../parts'
+import { configurationModel, type KeyGroup } from './configuration-model'
+import type { Lookup } from './holdings'
+import { isSecretGroup, KeyRow } from './key-row'
+import type { Source } from './uses'
+
+/** As many as a recorded moment has. */
+const PODS_MAX = 50
+
+/** For each key of a ConfigMap or Secret, or each one that a workload uses: what the pods have. */
+export default function ConfigurationCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
+  const target = closeUp.objects
+  const object = useTargetObjects(target).at(-1)
+  const kind = object?.kind ?? (target && resolveResource(target.resource, [])?.kind)
+  const { name, namespace = 'default' } = object?.metadata ?? target ?? {}
+  const source = useMemo((): Source | undefined => {
+    return name && (kind === 'ConfigMap' || kind === 'Secret') ? { kind, name } : undefined
+  }, [kind, name])
+  if (!object && !source) return <Missing noun={kind ?? 'object'} target={target} />
+  // The key hides a Secret's values again when the frame shows another object.
+  return <Diagram key={`${kind} ${namespace} ${name}`} {...{ closeUp, source, namespace }} />
+}
+
+function useLookup(namespace: string): Lookup {
+  const { configMaps, secrets } = useSession().cluster
+  const objects = { ConfigMap: useAll(configMaps), Secret: useAll(secrets) }
+  const blindSpots = {
+    ConfigMap: useBlindSpot(CONFIGMAPS, namespace),
+    Secret: useBlindSpot(SECRETS, namespace),
+  }
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `objects` stands for the tables' contents
+  return useMemo(
+    () =>
+      ({ kind, name }) => {
+        const table = kind === 'Secret' ? secrets : configMaps
+        const found: ConfigMap | Secret | undefined = table.get(`${namespace}/${name}`)
+        if (!found) return blindSpots[kind] ? 'unknown' : 'missing'
+        return kind === 'Secret' && (isListedSecret(found) || isRedacted(found)) ? 'unknown' : found
+      },
+    [namespace, objects.ConfigMap, objects.Secret, blindSpots.ConfigMap, blindSpots.Secret],
+  )
+}
+
+interface DiagramProps {
+  readonly closeUp: CloseUp
+  readonly source: Source | undefined
+  readonly namespace: string
+}
+
+/** Returns the pods that use the source, or else the target's. Ended ones count if there is no other. */
+function usePods({ closeUp, source, namespace }: DiagramProps): readonly Pod[] {
+  const all = useAll(useSession().cluster.pods)
+  const own = useTargetPods(source ? undefined : closeUp.objects)
+  return useMemo(() => {
+    const pods = (source ? all : own).filter(
+      (pod) =>
+        pod.metadata.namespace === namespace &&
+        hasConfiguration(pod) &&
+        (!source || usesConfig(pod, source.kind, source.name)),
+    )
+    return pods.some(isPodActive) ? pods.filter(isPodActive) : pods
+  }, [all, own, source, namespace])
+}
+
+/** Keeps the first lines. A key without lines counts as one. */
+function firstLines(groups: readonly KeyGroup[], count: number): readonly KeyGroup[] {
+  let left = count
+  return groups.flatMap((group) => {
+    const room = left
+    left -= Math.max(1, group.lines.length)
+    return room > 0 ? { ...group, lines: group.lines.slice(0, room) } : []
+  })
+}
+
+function Diagram(props: DiagramProps) {
+  const { closeUp, source, namespace } = props
+  const { mark } = closeUp
+  const object = useTargetObjects(closeUp.objects).at(-1)
+  const lookup = useLookup(namespace)
+  const pods = usePods(props)
+  const inspected = useCapability('xray') ? pods.slice(0, PODS_MAX) : []
+  const inspections = useInspections<ConfigurationInspection>(
+    inspected.map(({ metadata: { name } }) => ({ kind: 'configuration', namespace, name })),
+  )
+  const groups = useMemo(() => {
+    const template = object && object.kind !== 'Pod' ? templateOf(object)?.spec : undefined
+    const shown = pods.slice(0, PODS_MAX).map((pod, at) => ({ pod, inspection: inspections?.[at] }))
+    return configurationModel({ source, template, pods: shown, lookup, mark })
+  }, [source, object, pods, inspections, lookup, mark])
+  const [isRevealed, setRevealed] = useState(false)
+  const isHidden = spoilersStore.use(hidesExplanations)
+  const blindSpot = useBlindSpot(PODS, namespace)
+  const total = groups.reduce((sum, { lines }) => sum + Math.max(1, lines.length), 0)
+  const outlooks = groups.flatMap(({ lines }) => lines.map(({ outlook }) => outlook))
+  const { ref, count, toggle } = useFitting(total, `${outlooks} ${isRevealed} ${mark?.part}`)
+  const isImmutable = source && (object as ConfigMap | undefined)?.immutable
+  const hasLit = groups.some(({ isLit, lines }) => isLit || lines.some((line) => line.isLit))
+  const Icon = isRevealed ? EyeOff : Eye
+  const look = { lookup, isRevealed, isHidden, blindSpot, isAboutSource: source !== undefined }
+  return (
+    <div ref={ref} className="cu-config">
+      <Heading title={source?.kind} cards={object ? [subjectOf(object)] : []}>
+        <b className="truncate">{source?.name ?? `${object?.kind} ${object?.metadata.name}`}</b>
+        {pods.length > PODS_MAX && <small>{`${PODS_MAX} of ${pods.length} pods`}</small>}
+        <LastKnown />
+        {groups.some((group) => isSecretGroup(group)) && (
+          <button type="button" className="btn cu-button" onClick={() => setRevealed(!isRevealed)}>
+            <Icon aria-hidden />
+            {isRevealed ? 'Hide values' : 'Show values'}
+          </button>
+        )}
+        {toggle}
+      </Heading>
+      {(isImmutable || mark?.part === 'immutable') && (
+        <Box className="cu-config-note" {...litBy(mark, 'immutable')}>
+          <code>immutable: {`${isImmutable === true}`}</code>{' '}
+          {!isHidden &&
+            (isImmutable ? 'The API refuses changes to its data.' : 'Its data can change.')}
+        </Box>
+      )}
+      {mark && mark.part !== 'immutable' && !hasLit && (
+        <Box className="cu-config-note" look="absent" data-lit>
+          The applied object has no <code>{`${mark.part} ${mark.item ?? 'entries'}`}</code>.
+        </Box>
+      )}
+      {firstLines(groups, count).map((group) => (
+        <KeyRow key={group.id} group={group} look={look} />
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,147 @@
+// Arranges what pods have by key, and joins the pods that have the same.
+import type { Pod, PodSpec } from '../../../../api/generated/core-v1'
+import { containersOf } from '../../../../api/machinery/pod-containers'
+import type { ConfigurationInspection } from '../../../../lab/inspections/configuration'
+import type { Mark } from '../../../../lab/lessons/stage-direction'
+import { type Bytes, textOf } from '../../../../std/bytes'
+import { containerViews } from '../../../kinds/pod/container-view'
+import { workloadKeyOf } from '../../../kinds/workloads/hues'
+import { litBy } from '../parts'
+import { type Holding, holdingsOf, type Lookup, valueAt, valuesOf } from './holdings'
+import type { Origin, Source, Use } from './uses'
+
+export interface Line extends Holding {
+  /** Empty if only the template has the use. */
+  readonly pods: readonly Pod[]
+  /** The container's name, if its pod has several. */
+  readonly container?: string
+  /** The state that the API reports for a container that doesn't run. */
+  readonly word?: string
+  readonly isLit: boolean
+}
+
+export interface KeyGroup {
+  readonly id: string
+  readonly origin: Origin
+  /** The key's value in the API. Undefined if it has none. */
+  readonly value: Bytes | undefined
+  /** Empty if no pod uses the key. */
+  readonly lines: readonly Line[]
+  readonly isLit: boolean
+}
+
+export interface ConfigurationInput {
+  /** The ConfigMap or Secret that the picture is about. Undefined if it is about the pods. */
+  readonly source?: Source
+  readonly template?: PodSpec
+  readonly pods: readonly { readonly pod: Pod; readonly inspection?: ConfigurationInspection }[]
+  readonly lookup: Lookup
+  readonly mark?: Mark
+}
+
+const originId = (origin: Origin) =>
+  JSON.stringify(origin.type === 'key' ? [origin.source, origin.key] : origin)
+
+const idOfUse = ({ origin, part, item, container, way, place }: Use) =>
+  JSON.stringify([originId(origin), part, item, container, way, place])
+
+function wordOf(pod: Pod, { use, outlook }: Holding): string | undefined {
+  if (outlook !== 'notStarted' && outlook !== 'ended' && outlook !== 'unknown') return undefined
+  const view = containerViews(pod).find(({ container }) => container.name === use.container)
+  return view?.startedAt ? undefined : pod.spec.nodeName ? view?.word : 'Pending'
+}
+
+function linesOf({ pods, template, lookup, mark }: ConfigurationInput): readonly Line[] {
+  const lines = new Map<string, Line>()
+  const lineOf = (holding: Holding, spec: PodSpec) => ({
+    ...holding,
+    container: containersOf(spec).length > 1 ? holding.use.container : undefined,
+    isLit: 'data-lit' in litBy(mark, holding.use.part, holding.use),
+  })
+  for (const { pod, inspection } of pods) {
+    for (const holding of holdingsOf(pod, inspection, lookup)) {
+      const { use, outlook, value, isDirectory } = holding
+      const word = wordOf(pod, holding)
+      const id = JSON.stringify([
+        idOfUse(use),
+        workloadKeyOf(pod),
+        outlook,
+        value,
+        isDirectory,
+        word,
+      ])
+      const before = lines.get(id)
+      const refreshAt = holding.refreshAt && Math.max(holding.refreshAt, before?.refreshAt ?? 0)
+      const all = [...(before?.pods ?? []), pod]
+      lines.set(id, { ...lineOf(holding, pod.spec), word, refreshAt, pods: all })
+    }
+  }
+  if (!template) return [...lines.values()]
+  const used = new Set([...lines.values()].map(({ use }) => idOfUse(use)))
+  const planned = holdingsOf({ metadata: { name: '' }, spec: template } as Pod, undefined, lookup)
+    .filter(({ use }) => !used.has(idOfUse(use)))
+    .map(({ use }): Line => ({ ...lineOf({ use, outlook: 'noPod' }, template), pods: [] }))
+  return [...lines.values(), ...planned]
+}
+
+/** Drops the line for all keys of a source, if other lines show the keys that it once had. */
+function isCovered({ use }: Line, lines: readonly Line[]): boolean {
+  if (use.origin.type !== 'key' || use.origin.key !== undefined) return false
+  return lines.some(({ use: other, outlook }) => {
+    const isSameLine = other.part === use.part && other.item === use.item
+    return outlook !== 'noPod' && isSameLine && other.container === use.container
+  })
+}
+
+const rankOf = ({ isLit, isStale }: Line) => (isLit ? 2 : 0) + (isStale ? 1 : 0)
+
+/** Returns the keys with their lines. What is marked comes first, and then what is out of date. */
+export function configurationModel(input: ConfigurationInput): readonly KeyGroup[] {
+  const { source, lookup, mark } = input
+  const all = linesOf(input)
+  const isShown = (line: Line) => {
+    const { origin } = line.use
+    if (line.outlook === 'noPod' && isCovered(line, all)) return false
+    if (!source) return true
+    return (
+      origin.type === 'key' &&
+      origin.source.kind === source.kind &&
+      origin.source.name === source.name
+    )
+  }
+  const lines = all.filter(isShown).sort((a, b) => rankOf(b) - rankOf(a))
+  const keys = source ? [...valuesOf(source, lookup(source)).keys()] : []
+  const origins = [
+    ...lines.map(({ use }) => use.origin),
+    ...(source ? keys.map((key): Origin => ({ type: 'key', source, key })) : []),
+  ]
+  if (source && origins.length === 0) origins.push({ type: 'key', source })
+  const groups = [...new Map(origins.map((one) => [originId(one), one]))].map(([id, origin]) => ({
+    id,
+    origin,
+    value: valueAt(origin, lookup),
+    lines: lines.filter(({ use }) => originId(use.origin) === id),
+    isLit: origin.type === 'key' && 'data-lit' in litBy(mark, 'data', { item: origin.key }),
+  }))
+  return groups.sort((a, b) => Number(b.isLit) - Number(a.isLit))
+}
+
+const EXCERPT_LENGTH = 24
+const CONTEXT_LENGTH = 12
+
+/** Shortens a value to one line, around the place where it first differs from `other`. */
+export function excerpt(value: Bytes, other: Bytes | undefined): string {
+  const [text, otherText] = [textOf(value), textOf(other ?? value)]
+  if (text === '') return '""'
+  let at = 0
+  while (at < text.length && text[at] === otherText[at]) at++
+  const isEarly = text === otherText || at < EXCERPT_LENGTH - 6
+  const lineStart = text.lastIndexOf('\n', at - 2) + 1
+  const start = isEarly ? 0 : Math.max(lineStart, at - CONTEXT_LENGTH)
+  const end = start + EXCERPT_LENGTH
+  const shown = text
+    .slice(start, end)
+    .replaceAll('\n', '↵')
+    .replace(/\p{Cc}/gu, '·')
+  return `${start > 0 ? '…' : ''}${shown}${end < text.length ? '…' : ''}`
+}

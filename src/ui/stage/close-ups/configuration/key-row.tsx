@@ -1,0 +1,182 @@
+// One key: its value in the API, and a line for each way in which pods have it.
+import type { Bytes } from '../../../../std/bytes'
+import { bytesOf } from '../../../../std/bytes'
+import { shortPodName, workloadNameOf } from '../../../kinds/pod/names'
+import { useHue, workloadKeyOf } from '../../../kinds/workloads/hues'
+import { useCountdown } from '../../../marks/timer-hooks'
+import { Arrow, Box, Status } from '../parts'
+import { excerpt, type KeyGroup, type Line } from './configuration-model'
+import type { Lookup, Outlook } from './holdings'
+
+interface Look {
+  readonly lookup: Lookup
+  /** Whether the user has asked for the values of Secrets. */
+  readonly isRevealed: boolean
+  /** Whether forecasts are hidden. */
+  readonly isHidden: boolean
+  /** Whether the title names the ConfigMap or Secret. */
+  readonly isAboutSource: boolean
+  /** Why pods may be missing. Undefined if the page has all. */
+  readonly blindSpot: string | undefined
+}
+
+interface Props {
+  readonly group: KeyGroup
+  readonly look: Look
+}
+
+const MASK = '••••••'
+
+const OUTLOOKS: { readonly [outlook in Outlook]?: string } = {
+  noPod: 'no pod has it now',
+  unmounted: 'no container mounts this volume',
+  overridden: 'overridden by another of this name',
+  notStarted: 'no running container',
+  ended: 'at its last start',
+  restart: 'stays until the container restarts',
+  restartFails: 'stays; a restart fails while a source is missing',
+  replacement: 'stays until the pod is replaced',
+  frozen: 'never follows: the node keeps the immutable one',
+  blocked: "can't follow while a source is missing",
+  noKubelet: "can't follow while the kubelet is down",
+  unseen: "the node hasn't got the change",
+}
+
+const isSecretKey = ({ origin }: KeyGroup) =>
+  origin.type === 'key' && origin.source.kind === 'Secret'
+
+/** Whether the group has a value that stays hidden until the user asks for it. */
+export const isSecretGroup = (group: KeyGroup): boolean =>
+  (isSecretKey(group) && group.value !== undefined) ||
+  group.lines.some(({ isSecret, value }) => isSecret && value !== undefined)
+
+export function KeyRow({ group, look }: Props) {
+  const { origin, value, lines } = group
+  const wanted = origin.type === 'field' ? bytesOf(origin.text) : value
+  const outdated = lines.find((line) => line.isStale && line.value !== undefined)?.value
+  return (
+    <div className="cu-key" data-testid="config-key">
+      <KeyBox group={group} look={look} outdated={outdated} />
+      <Arrow />
+      <ul>
+        {lines.map((line, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a line has no state of its own
+          <PodLine key={at} line={line} other={line.isStale ? wanted : outdated} look={look} />
+        ))}
+        {lines.length === 0 && (
+          <li className="cu-unused">
+            {look.blindSpot ?? 'No pod has it as a variable or a file.'}
+          </li>
+        )}
+      </ul>
+    </div>
+  )
+}
+
+function KeyBox({ group, look, outdated }: Props & { readonly outdated: Bytes | undefined }) {
+  const { origin, value, isLit } = group
+  if (origin.type === 'removed') return <Box look="absent">No source has this key now</Box>
+  if (origin.type === 'field') {
+    return (
+      <Box>
+        <small>{origin.field}</small>{' '}
+        {origin.field !== 'serviceAccountToken' && (
+          <code>{excerpt(bytesOf(origin.text), undefined)}</code>
+        )}
+      </Box>
+    )
+  }
+  const { source, key } = origin
+  const stored = look.lookup(source)
+  const isMasked = isSecretKey(group) && !look.isRevealed
+  const absence =
+    stored === 'missing'
+      ? `no such ${source.kind}`
+      : stored === 'unknown'
+        ? 'not visible'
+        : key === undefined
+          ? 'no keys'
+          : 'no such key'
+  const isAbsent = value === undefined && stored !== 'unknown'
+  return (
+    <Box look={isAbsent ? 'absent' : undefined} data-lit={isLit || undefined}>
+      <small>{look.isAboutSource ? 'data' : `${source.kind} ${source.name}`}</small>{' '}
+      <span>
+        {key !== undefined && <code>{key}: </code>}
+        {value === undefined ? (
+          <i>{absence}</i>
+        ) : (
+          <code>
+            <b>{isMasked ? MASK : excerpt(value, outdated)}</b>
+          </code>
+        )}
+      </span>
+    </Box>
+  )
+}
+
+interface LineProps {
+  readonly line: Line
+  /** The value from which the line's value should be told apart. */
+  readonly other: Bytes | undefined
+  readonly look: Look
+}
+
+function PodLine({ line, other, look }: LineProps) {
+  const { pods, use, container, isLit } = line
+  const [pod] = pods
+  const hue = useHue('workloads', pod ? workloadKeyOf(pod) : '')
+  const who =
+    pod && (pods.length > 1 ? `${pods.length} × ${workloadNameOf(pod)}` : shortPodName(pod))
+  const field = use.part === 'volume' ? `volume ${use.item}` : use.part
+  const isOptional = use.origin.type === 'key' && use.origin.isOptional
+  return (
+    <li data-hue={hue} data-lit={isLit || undefined} data-testid="config-line">
+      <span>
+        <b>{who ?? 'template'}</b> {container && <small>{container}</small>}
+      </span>{' '}
+      <small>
+        {field}, {use.way}
+        {isOptional && ', optional'}
+      </small>{' '}
+      <code>{use.place}</code> <Value line={line} other={other} look={look} />{' '}
+      <Forecast line={line} isHidden={look.isHidden} />
+    </li>
+  )
+}
+
+function Value({ line, other, look }: LineProps) {
+  const { value, isDirectory, isSecret, isStale, outlook, use } = line
+  const tone = isStale ? 'amber' : undefined
+  if (value !== undefined) {
+    return (
+      <code className="cu-tag" data-tone={tone}>
+        {isSecret && !look.isRevealed ? MASK : excerpt(value, other)}
+      </code>
+    )
+  }
+  if (!isDirectory && !isStale && outlook !== 'current') return <span />
+  return (
+    <i className="cu-tag" data-tone={tone}>
+      {isDirectory ? 'a directory' : use.way === 'variable' ? 'not set' : 'no file'}
+    </i>
+  )
+}
+
+function Forecast({ line, isHidden }: { readonly line: Line; readonly isHidden: boolean }) {
+  const { outlook, isStale, word, use, value } = line
+  const left = useCountdown(line.refreshAt)
+  if (outlook === 'current')
+    return value === undefined ? <span /> : <Status tone="green">current</Status>
+  if (isStale && outlook !== 'ended') {
+    const refresh = left ? `follows within ${left}` : 'follows now'
+    return <Status tone="amber">{isHidden ? 'out of date' : (OUTLOOKS[outlook] ?? refresh)}</Status>
+  }
+  if (word && outlook !== 'ended') return <span>{word}</span>
+  if (outlook === 'unknown' || outlook === 'fixed') {
+    const rule = use.way === 'folder' ? 'written by the kubelet' : 'set when the container starts'
+    return <small>{!isHidden && rule}</small>
+  }
+  const text = outlook === 'overridden' && isHidden ? '' : OUTLOOKS[outlook]
+  return <span>{word ? `${text}; now ${word}` : text}</span>
+}
