@@ -23,18 +23,18 @@ function configMounts(mounts: readonly Mount[] = []): readonly ConfigMount[] {
   })
 }
 
-/** Has no containers if no running container runtime has the pod. */
+/** Undefined if no running container runtime has the pod. */
 export function inspectConfiguration(
   sim: Simulation,
   spec: ClusterSpec,
   { namespace, name }: ConfigurationRequest,
-): ConfigurationInspection {
+): ConfigurationInspection | undefined {
   const uid = runtimeUidOf(storedPod(sim, spec, `${namespace}/${name}`))
   const location = locatePod(sim, namespace, name, uid)
   // A leftover pod of the same name has values of its own.
   const isSamePod = location && (uid === undefined || location.uid === uid)
   const runtime = isSamePod && runtimeOf(location.machine)
-  if (!runtime) return { kind: 'configuration', containers: [] }
+  if (!runtime) return undefined
   const runs = runtime.pod(location.uid).containers
   const latest = new Map(runs.map(({ config }) => [config.name, config]))
   const containers = [...latest.values()].map(({ name, env, mounts }) => {

@@ -68,8 +68,8 @@ export function ChainRow(props: Props) {
         </>
       ) : (
         <Box className="cu-no-volume" look="absent">
-          <b>{view?.tone === 'green' ? `Volume ${claim?.spec.volumeName}` : 'No volume.'}</b>{' '}
-          {canExplain && view && withShortPodNames(view.sentence)}
+          <b>{view?.tone === 'green' ? `Volume ${claim?.spec.volumeName}` : 'No volume'}</b>{' '}
+          {canExplain && view && <small>{withShortPodNames(view.sentence)}</small>}
         </Box>
       )}
     </div>
@@ -214,11 +214,8 @@ function DiskBox({ volume, chain, view, isRepeated }: VolumeProps & { readonly v
     .flatMap(({ contents }) => chain.paths.map((path) => contents?.mounts[path]))
     .find((names) => names?.length)
   const isOnNode = view?.node && (view.isAttached || directory)
-  const place = isOnNode
-    ? `${directory ? 'on' : 'attached to'} ${view.node}`
-    : view?.tone === 'green'
-      ? ''
-      : view?.brief
+  const state = view?.tone === 'green' || chain.claim?.metadata.deletionTimestamp ? '' : view?.brief
+  const place = isOnNode ? `${directory ? 'on' : 'attached to'} ${view.node}` : state
   return (
     <Box>
       <span>
@@ -227,7 +224,7 @@ function DiskBox({ volume, chain, view, isRepeated }: VolumeProps & { readonly v
       {!isRepeated && (nfs ?? directory) && (
         <code>{nfs ? `${nfs.server}:${nfs.path}` : directory?.path}</code>
       )}
-      {files && <small className="truncate">has {files.join(', ')}</small>}
+      {files && <small className="truncate">files: {files.join(', ')}</small>}
     </Box>
   )
 }

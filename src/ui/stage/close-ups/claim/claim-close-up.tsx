@@ -105,7 +105,7 @@ function Deletions({ chains, mark, isHidden }: DeletionsProps) {
       {deletionsOf(chains).map(({ subject, effect, rule }) => {
         const lit = litBy(mark, rule?.field ?? [])
         const isLit = 'data-lit' in lit
-        if (isHidden && !isLit) return null
+        if (isHidden ? !isLit : !rule && mark?.part.endsWith('Policy')) return null
         return (
           <li key={subject + effect} {...lit}>
             {isLit && (

@@ -72,7 +72,7 @@ it('says what each deletion takes along, and names the claims that differ', () =
   expect(deletionsOf(chains(set)).map(({ subject, effect }) => `${subject} ${effect}`)).toEqual([
     'the pod keeps the claim',
     'the StatefulSet deletes its claims; scaling down keeps the surplus ones',
-    'the claim deletes the volume and its files (data-db-0)',
+    'the claim deletes the volume and its files, once no pod uses it (data-db-0)',
     'the claim keeps the volume and its files (data-db-3)',
   ])
 })

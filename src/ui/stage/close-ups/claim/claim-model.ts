@@ -150,7 +150,9 @@ function reclaimEffect({ metadata, spec }: PersistentVolume, policy: string): st
   if (policy === 'Retain') return 'keeps the volume and its files'
   const hasDeleter = spec?.csi ?? metadata.annotations?.[storageAnnotations.provisionedBy]
   if (policy === 'Recycle') return 'empties the volume, if its plugin can'
-  return hasDeleter ? 'deletes the volume and its files' : 'deletes the volume, if its plugin can'
+  return hasDeleter
+    ? 'deletes the volume and its files, once no pod uses it'
+    : 'deletes the volume, if its plugin can'
 }
 
 function deletionsOfChain({ pods, set, volume, isEphemeral }: Chain): readonly Deletion[] {

@@ -23,13 +23,15 @@ import { hidesExplanations, spoilersStore } from '../../../session/teaching/spoi
 import { useFitting } from '../fitting'
 import { LastKnown, Missing } from '../object-parts'
 import { Box, Heading, litBy } from '../parts'
-import { configurationModel, type KeyGroup } from './configuration-model'
+import { configurationModel, firstLines } from './configuration-model'
 import type { Lookup } from './holdings'
 import { isSecretGroup, KeyRow } from './key-row'
 import type { Source } from './uses'
 
 /** As many as a recorded moment has. */
 const PODS_MAX = 50
+/** More lines need the room of the columns' labels. */
+const LABELED_LINES_MAX = 4
 
 /** For each key of a ConfigMap or Secret, or each one that a workload uses: what the pods have. */
 export default function ConfigurationCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
@@ -86,16 +88,6 @@ function usePods({ closeUp, source, namespace }: DiagramProps): readonly Pod[] {
   }, [all, own, source, namespace])
 }
 
-/** Keeps the first lines. A key without lines counts as one. */
-function firstLines(groups: readonly KeyGroup[], count: number): readonly KeyGroup[] {
-  let left = count
-  return groups.flatMap((group) => {
-    const room = left
-    left -= Math.max(1, group.lines.length)
-    return room > 0 ? { ...group, lines: group.lines.slice(0, room) } : []
-  })
-}
-
 function Diagram(props: DiagramProps) {
   const { closeUp, source, namespace } = props
   const { mark } = closeUp
@@ -118,13 +110,13 @@ function Diagram(props: DiagramProps) {
   const outlooks = groups.flatMap(({ lines }) => lines.map(({ outlook }) => outlook))
   const { ref, count, toggle } = useFitting(total, `${outlooks} ${isRevealed} ${mark?.part}`)
   const isImmutable = source && (object as ConfigMap | undefined)?.immutable
-  const hasLit = groups.some(({ isLit, lines }) => isLit || lines.some((line) => line.isLit))
+  const hasLit = groups.some(({ isLit }) => isLit)
   const Icon = isRevealed ? EyeOff : Eye
   const look = { lookup, isRevealed, isHidden, blindSpot, isAboutSource: source !== undefined }
   return (
-    <div ref={ref} className="cu-config">
+    <div ref={ref} className="cu-config" data-few={total <= 2 || undefined}>
       <Heading title={source?.kind} cards={object ? [subjectOf(object)] : []}>
-        <b className="truncate">{source?.name ?? `${object?.kind} ${object?.metadata.name}`}</b>
+        <b className="truncate">{source?.name ?? `of ${object?.kind} ${object?.metadata.name}`}</b>
         {pods.length > PODS_MAX && <small>{`${PODS_MAX} of ${pods.length} pods`}</small>}
         <LastKnown />
         {groups.some((group) => isSecretGroup(group)) && (
@@ -142,10 +134,19 @@ function Diagram(props: DiagramProps) {
             (isImmutable ? 'The API refuses changes to its data.' : 'Its data can change.')}
         </Box>
       )}
+      {!mark && total === 0 && (
+        <p className="cu-config-note">Its spec has no variable, ConfigMap or Secret.</p>
+      )}
       {mark && mark.part !== 'immutable' && !hasLit && (
         <Box className="cu-config-note" look="absent" data-lit>
           The applied object has no <code>{`${mark.part} ${mark.item ?? 'entries'}`}</code>.
         </Box>
+      )}
+      {total > 0 && count <= LABELED_LINES_MAX && (
+        <div className="cu-config-labels cu-label">
+          <span>In the API</span>
+          <span>In the pods</span>
+        </div>
       )}
       {firstLines(groups, count).map((group) => (
         <KeyRow key={group.id} group={group} look={look} />

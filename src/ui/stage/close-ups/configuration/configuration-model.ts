@@ -116,14 +116,27 @@ export function configurationModel(input: ConfigurationInput): readonly KeyGroup
     ...(source ? keys.map((key): Origin => ({ type: 'key', source, key })) : []),
   ]
   if (source && origins.length === 0) origins.push({ type: 'key', source })
-  const groups = [...new Map(origins.map((one) => [originId(one), one]))].map(([id, origin]) => ({
-    id,
-    origin,
-    value: valueAt(origin, lookup),
-    lines: lines.filter(({ use }) => originId(use.origin) === id),
-    isLit: origin.type === 'key' && 'data-lit' in litBy(mark, 'data', { item: origin.key }),
-  }))
+  const groups = [...new Map(origins.map((one) => [originId(one), one]))].map(([id, origin]) => {
+    const own = lines.filter(({ use }) => originId(use.origin) === id)
+    const isMarked =
+      origin.type === 'key' && 'data-lit' in litBy(mark, 'data', { item: origin.key })
+    const isLit = isMarked || own.some((line) => line.isLit)
+    return { id, origin, value: valueAt(origin, lookup), lines: own, isLit }
+  })
   return groups.sort((a, b) => Number(b.isLit) - Number(a.isLit))
+}
+
+/** Keeps `count` lines, the marked ones first. A key without lines counts as one. */
+export function firstLines(groups: readonly KeyGroup[], count: number): readonly KeyGroup[] {
+  const all = groups.flatMap((group): readonly (Line | KeyGroup)[] =>
+    group.lines.length > 0 ? group.lines : [group],
+  )
+  const isMarked = (one: Line | KeyGroup) => Number('use' in one && one.isLit)
+  const kept = new Set(all.sort((a, b) => isMarked(b) - isMarked(a)).slice(0, count))
+  return groups.flatMap((group) => {
+    const lines = group.lines.filter((line) => kept.has(line))
+    return lines.length > 0 || kept.has(group) ? { ...group, lines } : []
+  })
 }
 
 const EXCERPT_LENGTH = 24

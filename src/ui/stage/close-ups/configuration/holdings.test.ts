@@ -45,9 +45,9 @@ function start(seed: number) {
       kind: 'configuration',
       namespace: 'default',
       name: 'app',
-    }) as ConfigurationInspection
+    }) as ConfigurationInspection | undefined
   const holdings = () => holdingsOf(c.view(PODS).get('default/app')!, inspect(), lookup)
-  const isRunning = () => inspect().containers[0]?.isRunning === true
+  const isRunning = () => inspect()?.containers[0]?.isRunning === true
   const write = (data: { [key: string]: string }, immutable = false) => {
     const object = {
       apiVersion: 'v1',

@@ -1,6 +1,5 @@
 // One key: its value in the API, and a line for each way in which pods have it.
-import type { Bytes } from '../../../../std/bytes'
-import { bytesOf } from '../../../../std/bytes'
+import { type Bytes, bytesOf } from '../../../../std/bytes'
 import { shortPodName, workloadNameOf } from '../../../kinds/pod/names'
 import { useHue, workloadKeyOf } from '../../../kinds/workloads/hues'
 import { useCountdown } from '../../../marks/timer-hooks'
@@ -75,10 +74,16 @@ export function KeyRow({ group, look }: Props) {
 
 function KeyBox({ group, look, outdated }: Props & { readonly outdated: Bytes | undefined }) {
   const { origin, value, isLit } = group
-  if (origin.type === 'removed') return <Box look="absent">No source has this key now</Box>
+  const lit = { 'data-lit': isLit || undefined }
+  if (origin.type === 'removed')
+    return (
+      <Box look="absent" {...lit}>
+        No source has this key now
+      </Box>
+    )
   if (origin.type === 'field') {
     return (
-      <Box>
+      <Box {...lit}>
         <small>{origin.field}</small>{' '}
         {origin.field !== 'serviceAccountToken' && (
           <code>{excerpt(bytesOf(origin.text), undefined)}</code>
@@ -91,7 +96,7 @@ function KeyBox({ group, look, outdated }: Props & { readonly outdated: Bytes | 
   const isMasked = isSecretKey(group) && !look.isRevealed
   const absence =
     stored === 'missing'
-      ? `no such ${source.kind}`
+      ? `${look.isAboutSource ? `the ${source.kind} ` : ''}doesn't exist`
       : stored === 'unknown'
         ? 'not visible'
         : key === undefined
@@ -99,10 +104,10 @@ function KeyBox({ group, look, outdated }: Props & { readonly outdated: Bytes | 
           : 'no such key'
   const isAbsent = value === undefined && stored !== 'unknown'
   return (
-    <Box look={isAbsent ? 'absent' : undefined} data-lit={isLit || undefined}>
+    <Box look={isAbsent ? 'absent' : undefined} {...lit}>
       <small>{look.isAboutSource ? 'data' : `${source.kind} ${source.name}`}</small>{' '}
       <span>
-        {key !== undefined && <code>{key}: </code>}
+        {key !== undefined && stored !== 'missing' && <code>{key}: </code>}
         {value === undefined ? (
           <i>{absence}</i>
         ) : (
