@@ -111,7 +111,7 @@ function Diagram(props: DiagramProps) {
   const { ref, count, toggle } = useFitting(total, `${outlooks} ${isRevealed} ${mark?.part}`)
   const isImmutable = source && (object as ConfigMap | undefined)?.immutable
   const hasLit = groups.some(({ isLit }) => isLit)
-  const Icon = isRevealed ? EyeOff : Eye
+  const [Icon, revealLabel] = isRevealed ? [EyeOff, 'Hide values'] : [Eye, 'Show values']
   const look = { lookup, isRevealed, isHidden, blindSpot, isAboutSource: source !== undefined }
   return (
     <div ref={ref} className="cu-config" data-few={total <= 2 || undefined}>
@@ -120,9 +120,14 @@ function Diagram(props: DiagramProps) {
         {pods.length > PODS_MAX && <small>{`${PODS_MAX} of ${pods.length} pods`}</small>}
         <LastKnown />
         {groups.some((group) => isSecretGroup(group)) && (
-          <button type="button" className="btn cu-button" onClick={() => setRevealed(!isRevealed)}>
+          <button
+            type="button"
+            className="btn cu-button"
+            aria-label={revealLabel}
+            onClick={() => setRevealed(!isRevealed)}
+          >
             <Icon aria-hidden />
-            {isRevealed ? 'Hide values' : 'Show values'}
+            <span className="cu-aside">{revealLabel}</span>
           </button>
         )}
         {toggle}
