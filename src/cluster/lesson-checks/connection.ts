@@ -4,6 +4,14 @@ import { fail } from '../../api/cel/values'
 import type { ContainerPort } from '../../api/generated/core-v1'
 import type { NetworkPolicy } from '../../api/generated/networking-v1'
 import { addressAt, isInRange, parseRange } from '../../api/machinery/address-range'
+import {
+  type Direction,
+  evaluatePolicies,
+  type PodIdentity,
+  type Policy,
+  type PolicyPort,
+  policyOf,
+} from '../../api/machinery/network-policies'
 import { containersOf } from '../../api/machinery/pod-containers'
 import {
   type Labels,
@@ -12,14 +20,6 @@ import {
   selectorMatches,
 } from '../../api/machinery/selectors'
 import { parsePeer, parsePort } from '../../lab/lesson-checks/queries'
-import {
-  type Direction,
-  evaluatePolicies,
-  type PodIdentity,
-  type Policy,
-  type PolicyPort,
-  policyOf,
-} from '../../node/network/policies'
 import { portMax } from '../../std/ports'
 import { objectsOf } from './get-objects'
 import type { ListKeys } from './stored-resources'

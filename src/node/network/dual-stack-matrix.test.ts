@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { Service } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
+import { policyOf } from '../../api/machinery/network-policies'
 import { randomStream } from '../../sim/random'
-import { policyOf } from './policies'
 import { serviceRules } from './rules'
 import { podPort, TestNetwork, type TestNode, type TestPod } from './testing/test-network'
 

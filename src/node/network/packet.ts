@@ -1,6 +1,6 @@
+import type { PodIdentity } from '../../api/machinery/network-policies'
 import type { Micros } from '../../sim/time'
 import { type HttpResponse, type NetworkPayload, transportOf } from '../../userland/net/network'
-import type { PodIdentity } from './policies'
 import type { RequestTrace } from './request-trace'
 
 /** A request in transit through the cluster's network. One packet carries the entire request. */

@@ -1,12 +1,12 @@
 import type { Namespace, Pod } from '../../api/generated/core-v1'
 import type { NetworkPolicy } from '../../api/generated/networking-v1'
+import { policyOf } from '../../api/machinery/network-policies'
 import { keyOf } from '../../api/object'
 import { NAMESPACES, NETWORKPOLICIES, PODS } from '../../api/resources'
 import type { ApiClient } from '../../client/api-client'
 import { Informer } from '../../client/informer'
 import type { ProcessEnv } from '../../sim/process'
 import { type Task, wait } from '../../sim/task'
-import { policyOf } from './policies'
 import type { PolicyTable } from './policy-table'
 
 interface Sources {

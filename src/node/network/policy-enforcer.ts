@@ -1,8 +1,8 @@
+import type { ConnectionEnd, Direction, PodIdentity } from '../../api/machinery/network-policies'
 import type { ProcessEnv } from '../../sim/process'
 import type { PodPort } from '../../userland/net/pod-port'
 import type { KernelNetwork } from './kernel'
 import { type Packet, protocolNameOf } from './packet'
-import type { ConnectionEnd, Direction, PodIdentity } from './policies'
 
 /**
  * Enforces NetworkPolicies on a machine, as a network plugin's data plane does. The destination's

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { LabelSelector } from '../../api/generated/meta-v1'
 import type { NetworkPolicy, NetworkPolicyPeer } from '../../api/generated/networking-v1'
+import { policyOf } from '../../api/machinery/network-policies'
 import { randomStream } from '../../sim/random'
-import { policyOf } from './policies'
 import { podPort, TestNetwork, type TestNode, type TestPod } from './testing/test-network'
 
 // Checks random policies and connections against a reference model that follows the NetworkPolicy

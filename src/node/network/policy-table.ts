@@ -1,5 +1,4 @@
 import type { Namespace, Pod } from '../../api/generated/core-v1'
-import type { Labels } from '../../api/machinery/selectors'
 import {
   type ConnectionEnd,
   type Direction,
@@ -7,7 +6,8 @@ import {
   type PodIdentity,
   type Policy,
   type PolicyVerdict,
-} from './policies'
+} from '../../api/machinery/network-policies'
+import type { Labels } from '../../api/machinery/selectors'
 
 /** The informer caches that provide the labels and named ports for evaluating policies. */
 export interface PolicySources {

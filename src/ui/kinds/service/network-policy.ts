@@ -58,7 +58,7 @@ function limitText({ spec }: NetworkPolicy, direction: Direction): string {
   return `Only allowed ${direction.toLowerCase()} passes.`
 }
 
-function ruleText(
+export function ruleText(
   word: 'from' | 'to',
   peers: readonly NetworkPolicyPeer[] = [],
   ports: readonly NetworkPolicyPort[] = [],
@@ -81,7 +81,7 @@ export function peerText({ ipBlock, namespaceSelector, podSelector }: NetworkPol
   return `${pods} in ${namespaces ? `namespaces with ${namespaces}` : 'all namespaces'}`
 }
 
-function portText({ port, endPort, protocol = 'TCP' }: NetworkPolicyPort): string {
+export function portText({ port, endPort, protocol = 'TCP' }: NetworkPolicyPort): string {
   if (port === undefined) return `all ${protocol} ports`
   return `${port}${endPort ? `–${endPort}` : ''}/${protocol}`
 }

@@ -125,7 +125,7 @@ export function chooseView(page: Page, view: StageView): void {
   viewStore(page)
     .getState()
     .set({ tablesOpen: view === 'tables' })
-  show(page, { view: undefined })
+  show(page, { view: undefined, ...(view !== 'app' && { rule: undefined }) })
 }
 
 export function toggleTables(page: Page): void {

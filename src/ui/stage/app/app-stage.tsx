@@ -1,6 +1,7 @@
 import './app.css'
-import { useCallback, useMemo } from 'react'
+import { Suspense, useCallback, useMemo } from 'react'
 import { PODS } from '../../../api/resources'
+import { lazyComponent } from '../../base/loading/lazy-component'
 import { isEmbedded } from '../../base/modes/embedded'
 import { formatCount } from '../../base/words'
 import { useBlindSpot } from '../../kinds/cluster/visibility'
@@ -23,12 +24,18 @@ import { StaleNote } from './stale-note'
 import { useAppMap } from './use-app-map'
 import { useScene } from './use-scene'
 
+const RuleBar = lazyComponent(() => import('./rule/rule-bar'))
+const RuleTags = lazyComponent(() => import('./rule/rule-tags'))
+
 /** The App arrangement: what the user deployed and how it is connected, from the entry to the data. */
 export default function AppStage() {
+  const rule = directionStore.use(({ shown }) => shown.rule)
   return (
     <>
       <SurfaceFrame label="Stage: app">{(frameSize) => <App frameSize={frameSize} />}</SurfaceFrame>
-      <MachineStrip />
+      <Suspense fallback={<MachineStrip />}>
+        {rule ? <RuleBar rule={rule} /> : <MachineStrip />}
+      </Suspense>
     </>
   )
 }
@@ -38,6 +45,7 @@ function App({ frameSize }: { readonly frameSize: FrameSize }) {
   const source = graphOf(useSession())
   const { map, groups } = useAppMap()
   const hasFocus = directionStore.use(({ shown }) => shown.focus.length > 0)
+  const hasRule = directionStore.use(({ shown }) => shown.rule !== undefined)
   const { named } = useValue(source.focused)
   const scene = useScene(map, frameSize, hasFocus ? named : undefined)
   const { geometry, flow, home } = useMemo(() => {
@@ -79,6 +87,7 @@ function App({ frameSize }: { readonly frameSize: FrameSize }) {
           Other objects
         </p>
       )}
+      <Suspense>{hasRule && <RuleTags layout={scene.layout} />}</Suspense>
     </Surface>
   )
 }

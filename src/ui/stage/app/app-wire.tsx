@@ -10,6 +10,7 @@ import type { StageEdge } from '../surface/surface-geometry'
 import { WireHit } from '../surface/wire'
 import type { AppLink } from './app-map'
 import { carriesRequests } from './layout/map'
+import { ruleAttributes, useRulePart } from './rule/rule-state'
 
 export type WireEdge = Edge<{ link: AppLink; wire: StageEdge; noteAt: Point | undefined }>
 
@@ -44,6 +45,8 @@ export function AppWire({ data }: EdgeProps<WireEdge>) {
   const isLit = uiStore.use(({ selection }) =>
     ends.some((end) => end && sameSubject(selection, end)),
   )
+  const rulePart = useRulePart(link.id)
+  const title = [linkText(link), rulePart?.label].filter(Boolean).join(': ')
   const isLive = target.presence === 'live' && !edge?.isDraft && !edge?.problem
   const path = roundedPath(wire.points)
   const marks = (
@@ -55,12 +58,14 @@ export function AppWire({ data }: EdgeProps<WireEdge>) {
   return (
     <g
       {...linkAttributes(link)}
+      {...ruleAttributes(rulePart)}
       className="app-wire"
       data-guess={isGuess(link) || undefined}
       data-compact={wire.crowded && true}
       data-lit={isLit || undefined}
     >
-      <WireHit path={path} subject={relationSubject(link)} title={linkText(link)} />
+      {rulePart?.isMarked && <path d={path} className="app-wire-mark" />}
+      <WireHit path={path} subject={relationSubject(link)} title={title} />
       {isLive && carriesRequests(link) ? (
         <FlowWire edge={wire}>{marks}</FlowWire>
       ) : (
@@ -72,7 +77,7 @@ export function AppWire({ data }: EdgeProps<WireEdge>) {
           {marks}
         </g>
       )}
-      {noteAt && (
+      {noteAt && !rulePart?.label && (
         <text {...noteAt} className="app-note">
           {link.note}
         </text>

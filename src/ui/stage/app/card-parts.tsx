@@ -8,6 +8,7 @@ import { useHue } from '../../kinds/workloads/hues'
 import { useSession } from '../../session/owners/contexts'
 import { useValue } from '../../session/sources/hooks'
 import type { ObjectCard } from './app-map'
+import { ruleAttributes, useRulePart } from './rule/rule-state'
 
 export const TITLE_FONT_SIZE = 13
 const SHORT_KINDS: { readonly [kind: string]: string } = {
@@ -37,7 +38,10 @@ export function useNodeHue({ role, namespace, name, presence }: GraphNode): numb
 export function useCardAttributes(node: GraphNode) {
   const { cursorNode } = graphOf(useSession())
   const hasCursor = useSyncExternalStore(cursorNode.subscribe, () => cursorNode.get() === node.id)
+  const rulePart = useRulePart(node.id)
   return {
+    ...ruleAttributes(rulePart),
+    'aria-description': rulePart?.label,
     subject: node.subject,
     'data-testid': 'app-card',
     'data-object': objectAttribute(node),

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import type { NetworkPolicySpec } from '../../api/generated/networking-v1'
+import type { NetworkPolicySpec } from '../generated/networking-v1'
 import {
   type ConnectionEnd,
   evaluatePolicies,
   type PodIdentity,
   type PolicyPort,
   policyOf,
-} from './policies'
+} from './network-policies'
 
 const pod = (namespace: string, labels: { [name: string]: string }): PodIdentity => ({
   namespace,

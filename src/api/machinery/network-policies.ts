@@ -4,14 +4,9 @@ import type {
   NetworkPolicy,
   NetworkPolicyPeer,
   NetworkPolicyPort,
-} from '../../api/generated/networking-v1'
-import { type AddressRange, isInRange, parseRange } from '../../api/machinery/address-range'
-import {
-  type Labels,
-  matchesLabels,
-  type Requirements,
-  selectorRequirements,
-} from '../../api/machinery/selectors'
+} from '../generated/networking-v1'
+import { type AddressRange, isInRange, parseRange } from './address-range'
+import { type Labels, matchesLabels, type Requirements, selectorRequirements } from './selectors'
 
 /** The attributes of a pod that NetworkPolicies select on. */
 export interface PodIdentity {
