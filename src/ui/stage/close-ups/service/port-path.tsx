@@ -153,7 +153,7 @@ function FromOutside({ service, port, mark }: PortProps) {
   return (
     <Box look={isClosed ? 'absent' : undefined}>
       <b>From outside</b>
-      {isClosed && <small> type {type} has no address there</small>}
+      {isClosed && <small> no address with type {type}</small>}
       {port?.nodePort && (
         <small>
           {' '}
