@@ -2,6 +2,7 @@
 import { useMemo } from 'react'
 import type { Pod } from '../../../api/generated/core-v1'
 import { controllerOf, type KubeObject } from '../../../api/object'
+import { templateOf } from '../../../explain/references/pod-template'
 import type { ObjectsTarget } from '../../../lab/lessons/stage-direction'
 import type { ClusterStore } from '../../session/objects/cluster-store'
 import { useSession } from '../../session/owners/contexts'
@@ -19,6 +20,13 @@ export function podsOfObjects(
   return cluster.pods
     .all()
     .filter((pod) => uids.has(pod.metadata.uid) || uids.has(controllerOf(pod)?.uid ?? ''))
+}
+
+/** Returns the pod that a workload would create. It has no UID. Undefined for other kinds. */
+export function templatePod(workload: KubeObject): Pod | undefined {
+  const { spec, metadata } = templateOf(workload) ?? {}
+  const { name, namespace } = workload.metadata
+  return spec && { metadata: { name, namespace, labels: metadata?.labels }, spec, status: {} }
 }
 
 /** Returns a target's pods, so that a close-up follows a workload when a pod is replaced. */

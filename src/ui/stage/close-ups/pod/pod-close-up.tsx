@@ -7,7 +7,7 @@ import { longText } from '../../../../lab/diagnosis/text'
 import type { CloseUp, Mark } from '../../../../lab/lessons/stage-direction'
 import { statusWithoutRelated } from '../../../kinds/built-in-kinds'
 import { diagnosisOf, entryFor } from '../../../kinds/cluster/diagnosis'
-import { useTargetPods } from '../../../kinds/cluster/target-pods'
+import { templatePod, useTargetPods } from '../../../kinds/cluster/target-pods'
 import { useTargetObjects } from '../../../kinds/cluster/targets'
 import { componentProcess } from '../../../kinds/machine/component-catalog'
 import { mostActivePod } from '../../../kinds/pod/activity'
@@ -31,7 +31,7 @@ import { LastKnown, Missing, ObjectChooser } from '../object-parts'
 import { Box, Heading, Status } from '../parts'
 import { ContainerBox, Files } from './container-box'
 import { MarkedPod } from './marked-pod'
-import { hasMarkedPart, layOutPod, type PodModel, podModel, templatePod } from './pod-model'
+import { hasMarkedPart, layOutPod, type PodModel, podModel } from './pod-model'
 
 /**
  * A pod from the inside: its address, its containers, and the volumes that they mount. With a mark,

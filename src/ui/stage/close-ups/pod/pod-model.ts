@@ -1,7 +1,5 @@
 // What the close-up of a pod draws: its API object, combined with what runs on its machine.
 import type { Pod, Volume, VolumeMount } from '../../../../api/generated/core-v1'
-import type { KubeObject } from '../../../../api/object'
-import { templateOf } from '../../../../explain/references/pod-template'
 import type {
   ContainerInspection,
   PodInspection,
@@ -45,13 +43,6 @@ function sourceOf(volume: Volume): Pick<VolumeModel, 'kind' | 'source'> {
   if (secret) return { kind: 'Secret', source: secret.secretName }
   if (claim) return { kind: 'PersistentVolumeClaim', source: claim.claimName }
   return { kind: Object.keys(volume).find((key) => key !== 'name') ?? '', source: hostPath?.path }
-}
-
-/** Returns a workload's template as a pod without a UID. Undefined for other kinds. */
-export function templatePod(workload: KubeObject): Pod | undefined {
-  const { name, namespace } = workload.metadata
-  const spec = templateOf(workload)?.spec
-  return spec && ({ metadata: { name, namespace }, spec, status: {} } as Pod)
 }
 
 /** False for a pod from an earlier template that lacks the marked container or volume. */

@@ -3,8 +3,6 @@ import type { Node, Pod } from '../../../../api/generated/core-v1'
 import { requestsOf, roomOn, totalRequests } from '../../../../api/machinery/node-room'
 import { isPodTerminal } from '../../../../api/machinery/pod-phase'
 import { untoleratedTaints } from '../../../../api/machinery/toleration'
-import type { KubeObject } from '../../../../api/object'
-import { templateOf } from '../../../../explain/references/pod-template'
 import type { SchedulingDecision } from '../../../../lab/inspections/inspection'
 import type { Mark } from '../../../../lab/lessons/stage-direction'
 import { compareNaturally } from '../../../../std/natural-order'
@@ -26,13 +24,6 @@ export function candidatesOf(pods: readonly Pod[]): readonly Pod[] {
   return newest
     .filter((pod) => pod.metadata.creationTimestamp === createdAt)
     .slice(0, CANDIDATES_MAX)
-}
-
-/** Returns the pod that a workload would create. It has no UID. Undefined for other kinds. */
-export function templatePod(workload: KubeObject): Pod | undefined {
-  const { spec, metadata } = templateOf(workload) ?? {}
-  const { name, namespace } = workload.metadata
-  return spec && { metadata: { name, namespace, labels: metadata?.labels }, spec, status: {} }
 }
 
 /** Returns the resources to choose from. A pod that requests nothing starts with `pods`. */

@@ -4,7 +4,7 @@ import type { Pod } from '../../../../api/generated/core-v1'
 import { controllerOf } from '../../../../api/object'
 import type { PodInspection, SchedulingDecision } from '../../../../lab/inspections/inspection'
 import type { CloseUp } from '../../../../lab/lessons/stage-direction'
-import { useTargetPods } from '../../../kinds/cluster/target-pods'
+import { templatePod, useTargetPods } from '../../../kinds/cluster/target-pods'
 import { useTargetObjects } from '../../../kinds/cluster/targets'
 import { componentSubject } from '../../../kinds/machine/component-catalog'
 import { shortMachineName } from '../../../kinds/machine/names'
@@ -25,7 +25,7 @@ import { Arrow, Box, Empty, Heading, Status } from '../parts'
 import { ViewSwitch } from '../view-switch'
 import { demandsOf, nodeRowsOf, outcomeOf, undecidedText } from './node-rows'
 import { Room } from './room'
-import { candidatesOf, resourcesOf, templatePod } from './room-model'
+import { candidatesOf, resourcesOf } from './room-model'
 
 /** What each score plugin or scoring strategy favors. */
 const FAVORS: { readonly [plugin: string]: string } = {
