@@ -8,7 +8,7 @@ import { hasConfiguration } from '../../../../explain/references/configuration'
 import { templateOf } from '../../../../explain/references/pod-template'
 import { isListedSecret } from '../../../../lab/host/attachment'
 import type { ConfigurationInspection } from '../../../../lab/inspections/configuration'
-import type { CloseUp } from '../../../../lab/lessons/stage-direction'
+import type { CloseUp, Mark } from '../../../../lab/lessons/stage-direction'
 import { resolveResource } from '../../../../lab/lessons/stage-targets'
 import { useTargetPods } from '../../../kinds/cluster/target-pods'
 import { useTargetObjects } from '../../../kinds/cluster/targets'
@@ -23,7 +23,7 @@ import { hidesExplanations, spoilersStore } from '../../../session/teaching/spoi
 import { useFitting } from '../fitting'
 import { LastKnown, Missing } from '../object-parts'
 import { Box, Heading, litBy } from '../parts'
-import { configurationModel, firstLines } from './configuration-model'
+import { configurationModel, firstLines, type KeyGroup } from './configuration-model'
 import type { Lookup } from './holdings'
 import { isSecretGroup, KeyRow } from './key-row'
 import type { Source } from './uses'
@@ -109,8 +109,7 @@ function Diagram(props: DiagramProps) {
   const total = groups.reduce((sum, { lines }) => sum + Math.max(1, lines.length), 0)
   const outlooks = groups.flatMap(({ lines }) => lines.map(({ outlook }) => outlook))
   const { ref, count, toggle } = useFitting(total, `${outlooks} ${isRevealed} ${mark?.part}`)
-  const isImmutable = source && (object as ConfigMap | undefined)?.immutable
-  const hasLit = groups.some(({ isLit }) => isLit)
+  const isImmutable = (object as ConfigMap | undefined)?.immutable === true
   const [Icon, revealLabel] = isRevealed ? [EyeOff, 'Hide values'] : [Eye, 'Show values']
   const look = { lookup, isRevealed, isHidden, blindSpot, isAboutSource: source !== undefined }
   return (
@@ -132,21 +131,7 @@ function Diagram(props: DiagramProps) {
         )}
         {toggle}
       </Heading>
-      {(isImmutable || mark?.part === 'immutable') && (
-        <Box className="cu-config-note" {...litBy(mark, 'immutable')}>
-          <code>immutable: {`${isImmutable === true}`}</code>{' '}
-          {!isHidden &&
-            (isImmutable ? 'The API refuses changes to its data.' : 'Its data can change.')}
-        </Box>
-      )}
-      {!mark && total === 0 && (
-        <p className="cu-config-note">Its spec has no variable, ConfigMap or Secret.</p>
-      )}
-      {mark && mark.part !== 'immutable' && !hasLit && (
-        <Box className="cu-config-note" look="absent" data-lit>
-          The applied object has no <code>{`${mark.part} ${mark.item ?? 'entries'}`}</code>.
-        </Box>
-      )}
+      <Notes {...{ groups, mark, isImmutable, isHidden }} />
       {total > 0 && count <= LABELED_LINES_MAX && (
         <div className="cu-config-labels cu-label">
           <span>In the API</span>
@@ -157,5 +142,36 @@ function Diagram(props: DiagramProps) {
         <KeyRow key={group.id} group={group} look={look} />
       ))}
     </div>
+  )
+}
+
+interface NotesProps {
+  readonly groups: readonly KeyGroup[]
+  readonly mark: Mark | undefined
+  readonly isImmutable: boolean
+  readonly isHidden: boolean
+}
+
+/** The lines that are about no key: `immutable`, and why there is nothing to draw or to mark. */
+function Notes({ groups, mark, isImmutable, isHidden }: NotesProps) {
+  const hasLit = groups.some(({ isLit }) => isLit)
+  return (
+    <>
+      {(isImmutable || mark?.part === 'immutable') && (
+        <Box className="cu-config-note" {...litBy(mark, 'immutable')}>
+          <code>immutable: {`${isImmutable}`}</code>{' '}
+          {!isHidden &&
+            (isImmutable ? 'The API refuses changes to its data.' : 'Its data can change.')}
+        </Box>
+      )}
+      {!mark && groups.length === 0 && (
+        <p className="cu-config-note">Its spec has no variable, ConfigMap or Secret.</p>
+      )}
+      {mark && mark.part !== 'immutable' && !hasLit && (
+        <Box className="cu-config-note" look="absent" data-lit>
+          The applied object has no <code>{`${mark.part} ${mark.item ?? 'entries'}`}</code>.
+        </Box>
+      )}
+    </>
   )
 }
