@@ -3,6 +3,17 @@
 # Change the image to `nginx:1.28` and apply. Only `shard-2` is updated until you set `partition` to
 # 0.
 
+apiVersion: v1
+kind: Service
+metadata:
+  name: shard
+spec:
+  clusterIP: None
+  selector:
+    app: shard
+  ports:
+    - port: 80
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
