@@ -21,7 +21,7 @@ export function picturesIn({ session }: TestPage): readonly Pictured[] {
 }
 
 function markedPartOf({ kind }: Pictured): string {
-  if (kind === 'permissions') return '[data-testid=permissions]'
+  if (kind === 'permissions') return '[data-testid=permission-rule]'
   return kind === 'wires' ? '[data-marked]' : `[data-testid=close-up][data-kind=${kind}] [data-lit]`
 }
 

@@ -200,7 +200,11 @@ function Rules({ rules }: { readonly rules: readonly PolicyRule[] }) {
   return (
     <ExpandableList items={rules} what="rules">
       {(rule, index) => (
-        <li key={index} className="rounded-lg bg-grey-soft px-2 py-1 wrap-anywhere">
+        <li
+          key={index}
+          className="rounded-lg bg-grey-soft px-2 py-1 wrap-anywhere"
+          data-testid="permission-rule"
+        >
           <span className="font-semibold">{listOrAll(rule.verbs, 'all verbs')}</span> on{' '}
           {targetOf(rule)}
         </li>
