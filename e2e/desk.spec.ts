@@ -14,6 +14,8 @@ function brokenRules(): readonly string[] {
   if (width < 640 || height < 305 || width * height < 240_000)
     broken.push(`the picture has ${width}×${height} px`)
   if (boxOf(shown('.bottom-bar')[0]!).bottom > innerHeight + 1) broken.push('the bottom bar is cut')
+  for (const text of shown('.narrator-text'))
+    if (text.scrollHeight > text.clientHeight + 2) broken.push("the narrator's text is cut")
 
   const columnsMin = document.documentElement.dataset.presenter === 'true' ? 56 : 80
   for (const row of shown('.xterm-rows > :first-child')) {
@@ -150,4 +152,17 @@ test('a low window gives the stage its whole height beside the editor and the te
   await expect(page.getByTestId('close-up')).toBeVisible()
   expect((await boxOf('graph'))?.height).toBeGreaterThan(260)
   expect(await boxOf('terminal')).toEqual(terminal)
+
+  await test.step('a message that fitted before presenter mode is fitted again', async () => {
+    await page.getByTestId('terminal-toggle').click()
+    await page.setViewportSize({ width: 1280, height: 720 })
+    await playground.apply(`apiVersion: v1
+kind: Pod
+metadata: { name: a-pod-that-asks-for-too-much }
+spec: { containers: [{ name: main, image: nginx, resources: { requests: { cpu: 2500 } } }] }`)
+    await expect(page.getByTestId('narrator')).toContainText('request for CPU')
+    await page.getByTestId('presenter-toggle').click()
+    await expect(page.locator('html')).toHaveAttribute('data-presenter', 'true')
+    await expect.poll(() => page.evaluate(brokenRules)).not.toContain("the narrator's text is cut")
+  })
 })

@@ -79,8 +79,16 @@ function useFitted(message: Message | undefined) {
   const count = cut.room === room ? cut.count : 0
   const fittings = message ? fittingsOf(message) : []
   useLayoutEffect(() => {
-    const overflows = text.current!.scrollHeight > text.current!.clientHeight + 2
-    if (overflows && count < fittings.length - 1) setCut({ room, count: count + 1 })
+    const element = text.current!
+    const shorten = () => {
+      const overflows = element.scrollHeight > element.clientHeight + 2
+      if (overflows && count < fittings.length - 1) setCut({ room, count: count + 1 })
+    }
+    shorten()
+    // Presenter mode enlarges the text only after this effect.
+    const observer = new ResizeObserver(shorten)
+    observer.observe(element)
+    return () => observer.disconnect()
   }, [room, count, fittings.length])
   const { shown, layout } = fittings[count] ?? fittings.at(-1) ?? {}
   return { text, shown, layout, isCut: shown !== message }
