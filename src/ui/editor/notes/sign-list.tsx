@@ -126,6 +126,7 @@ function Sign({ sign: { line, path, picture, isContinued }, isEntry, isLit }: Si
         aria-hidden={isContinued || undefined}
         data-testid="line-sign"
         data-line={line}
+        onMouseDown={isContinued ? (event) => event.preventDefault() : undefined}
         onClick={() => showPicture(session, picture)}
       >
         {!isContinued && <ScanSearch size="0.85em" aria-hidden />}

@@ -28,7 +28,7 @@ it.each<[string, string, object, object, RegExp]>([
   ['Job', 'backoffLimit', { backoffLimit: 2, template: template('Never') }, {}, /3 failed pods/],
   ['Job', 'backoffLimit', { backoffLimit: 2, template: template('OnFailure') }, {}, /2 restarts/],
   ['CronJob', 'parallelism', { jobTemplate }, {}, /at most 2.*No Job/],
-  ['CronJob', 'schedule', { schedule: '* * * * *' }, {}, /due in 40\Ws/],
+  ['CronJob', 'schedule', { schedule: '* * * * *' }, {}, /due in 40\Ws.*then 1\Wmin later/],
   ['CronJob', 'suspend', { schedule: '* * * * *', suspend: true }, {}, /none while suspended/],
   [
     'PodDisruptionBudget',

@@ -3,7 +3,7 @@ import type { CronJob, Job, JobSpec } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import { controllerOf } from '../../../api/object'
 import type { LabState } from '../../../lab/state'
-import { countdownText } from '../../base/time'
+import { countdownText, durationText } from '../../base/time'
 import { formatCount } from '../../base/words'
 import { statusWithoutRelated } from '../built-in-kinds'
 import { isActive } from '../cluster/reconcilers'
@@ -93,7 +93,10 @@ function nextRun(object: CronJob, lab: LabState): Step {
   const [timer] = cronJob.timers(object, lab)
   const due = timer && `due in ${countdownText(Math.max(0, timer.endMicros - lab.time))}`
   const text = object.spec.suspend ? 'none while suspended' : (due ?? 'unknown')
-  return { label: 'Next run', text, isAbsent: !timer, isForecast: true }
+  const [later] = timer ? cronJob.timers(object, { ...lab, time: timer.endMicros }) : []
+  const gap = timer && later ? later.endMicros - timer.endMicros : 0
+  const note = gap > 0 ? `then ${durationText(gap)} later` : undefined
+  return { label: 'Next run', text, note, isAbsent: !timer, isForecast: true }
 }
 
 const CONCURRENCY_RULES: { readonly [policy: string]: string } = {

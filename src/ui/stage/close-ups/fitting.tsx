@@ -39,7 +39,7 @@ export function useFitting(total: number, content: string): Fitting {
       aria-expanded={isUnfolded}
       onClick={() => setUnfolded(!isUnfolded)}
     >
-      {isUnfolded ? 'Show less' : `${total - fitting} more`}
+      {isUnfolded ? 'Show less' : `Show ${total - fitting} more`}
     </button>
   )
   return { ref, count: isUnfolded ? total : fitting, toggle }

@@ -40,7 +40,9 @@ export function ActiveOn({ machine }: { readonly machine: string | undefined }) 
   if (!machine) return <Status tone="red">none is active</Status>
   return (
     <span className="cu-aside *:align-top">
-      <Status tone="green">{hosted ? 'run by the provider' : `active on ${machine}`}</Status>
+      <Status tone="green">
+        {hosted ? 'run by the provider' : `the active one is on ${machine}`}
+      </Status>
     </span>
   )
 }

@@ -68,6 +68,10 @@ it('finds the same chain from the claim and from the volume', () => {
   expect(chains(volumes[0]!)).toEqual(chains(set).slice(0, 1))
 })
 
+it("says nothing about the deletion of a claim that doesn't exist", () => {
+  expect(deletionsOf([{ pods: [pod], paths: [], claimName: 'missing' }])).toEqual([])
+})
+
 it('says what each deletion takes along, and names the claims that differ', () => {
   expect(deletionsOf(chains(set)).map(({ subject, effect }) => `${subject} ${effect}`)).toEqual([
     'the pod keeps the claim',

@@ -155,9 +155,9 @@ function reclaimEffect({ metadata, spec }: PersistentVolume, policy: string): st
     : 'deletes the volume, if its plugin can'
 }
 
-function deletionsOfChain({ pods, set, volume, isEphemeral }: Chain): readonly Deletion[] {
+function deletionsOfChain({ pods, claim, set, volume, isEphemeral }: Chain): readonly Deletion[] {
   const deletions: Deletion[] = []
-  if (pods.length > 0)
+  if (pods.length > 0 && claim)
     deletions.push({ subject: 'the pod', effect: `${isEphemeral ? 'deletes' : 'keeps'} the claim` })
   if (set) {
     const { whenDeleted = 'Retain', whenScaled = 'Retain' } =

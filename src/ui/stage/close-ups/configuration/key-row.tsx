@@ -141,7 +141,7 @@ function PodLine({ line, other, look }: LineProps) {
         <b>{who ?? 'template'}</b> {container && <small>{container}</small>}
       </span>{' '}
       <small>
-        {field}, {use.way}
+        {field}, {use.way === 'folder' ? 'file in its folder' : use.way}
         {isOptional && ', optional'}
       </small>{' '}
       <code>{use.place}</code> <Value line={line} other={other} look={look} />{' '}

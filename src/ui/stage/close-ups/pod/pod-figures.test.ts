@@ -70,6 +70,18 @@ it("explains a command that can't be started, also during the back-off", () => {
   expect(sentence).toBe('exec: "nosuch": executable file not found')
 })
 
+it('says that a container ran out of memory, and draws no empty bar for it', () => {
+  const lastState = { terminated: { exitCode: 137, reason: 'OOMKilled' } }
+  const containers = [{ name: 'web', resources: { limits: { memory: '32Mi' } } }]
+  const pod = {
+    metadata: { name: 'web', uid: '1' },
+    spec: { containers },
+    status: { containerStatuses: [{ name: 'web', restartCount: 1, lastState }] },
+  } as unknown as Pod
+  const figure = podFigure(pod, podModel(pod), { mark: { part: 'limits' }, isHidden: false })
+  expect([figure.meters, figure.steps?.at(-1)?.text]).toEqual([undefined, 'OOMKilled'])
+})
+
 it('measures use against each limit that is set', () => {
   const container = { resources: { limits: { memory: '32Mi' } } }
   const actual = { usage: { cpu: 5, memory: 2 ** 23 } }

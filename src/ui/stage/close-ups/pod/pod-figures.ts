@@ -23,11 +23,12 @@ interface Subject extends Request {
   readonly marked: ContainerModel
 }
 
-/** Returns the mark's container. For a field of the pod, it is one in trouble, or the first. */
+/** Returns the mark's container. For a field of the pod, it is one in trouble or at work. */
 export function markedContainer({ containers }: PodModel, mark: Mark): ContainerModel {
   return (
     containers.find(({ container }) => container.name === mark.container) ??
     containers.find(({ tone }) => tone === 'red') ??
+    containers.find(({ role, startedAt }) => role === 'init' && startedAt) ??
     containers.find(({ role }) => role === 'main')!
   )
 }
@@ -129,7 +130,7 @@ function handlerText({ exec, httpGet, tcpSocket, sleep }: LifecycleHandler): str
 const PROBE_RULES = {
   startup: 'Until it passes once, the container is not ready and its other probes wait.',
   liveness: 'Only failures in a row count toward failureThreshold.',
-  readiness: 'It never restarts the container. The pod gets requests only while it passes.',
+  readiness: 'It never restarts the container. Services send requests only to ready pods.',
 }
 
 function probeFigure(type: keyof typeof PROBE_RULES, subject: Subject): FieldFigure {
@@ -144,6 +145,8 @@ function probeFigure(type: keyof typeof PROBE_RULES, subject: Subject): FieldFig
   const isFailing = results.at(-1)?.isSuccess === false
   const restarts = containerShouldRestart(pod.spec, marked.container, 137)
   const killing = restarts ? 'is killed and restarted' : 'is killed, and not restarted'
+  const grace = probe.terminationGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30
+  const isReached = failures >= failureThreshold
   const checks: Step = {
     label: 'The kubelet checks',
     text: `every ${periodSeconds} s`,
@@ -161,8 +164,9 @@ function probeFigure(type: keyof typeof PROBE_RULES, subject: Subject): FieldFig
     label: `At failureThreshold ${failureThreshold}`,
     text:
       type === 'readiness' ? 'the pod is taken out of its Services' : `the container ${killing}`,
-    tone: failures >= failureThreshold ? 'red' : undefined,
-    isAbsent: failures < failureThreshold,
+    note: isReached && type !== 'readiness' ? `It gets up to ${grace} s to exit first.` : undefined,
+    tone: isReached ? 'red' : undefined,
+    isAbsent: !isReached,
     follows: true,
     isForecast: true,
   }
@@ -265,12 +269,16 @@ function limitsFigure({ pod, marked }: Subject): FieldFigure {
   const limits = container.resources?.limits ?? {}
   const { usage, throttledPercent } = actual ?? {}
   const { cpu, memory } = containerUse(pod, container, usage ?? { cpu: 0, memory: 0 })
+  const isKilled = latestEnd(marked)?.reason === 'OOMKilled'
+  const killing: readonly Step[] = [
+    { label: 'Its latest run', text: 'ran out of memory' },
+    { label: 'The kernel killed it', text: 'OOMKilled', tone: 'red', follows: true },
+  ]
   const meters = [cpu, memory].flatMap(({ resource, used, limit }): Meter[] => {
-    if (!limit) return []
+    // An empty bar would say the opposite of what happened.
+    if (!limit || isKilled) return []
     const isThrottled = resource === 'cpu' && throttledPercent !== undefined
-    const isKilled = resource === 'memory' && latestEnd(marked)?.reason === 'OOMKilled'
-    const idle = isKilled ? 'OOMKilled' : 'no use measured'
-    const use = usage ? `uses ${usageText(resource, used)} of` : `${idle}, limit`
+    const use = usage ? `uses ${usageText(resource, used)} of` : 'no use measured, limit'
     const text = `${use} ${usageText(resource, limit)}${isThrottled ? ', throttled' : ''}`
     const tone = isThrottled ? 'amber' : 'blue'
     return [{ label: resource, text, value: used, max: limit, tone, isAmount: true }]
@@ -282,7 +290,8 @@ function limitsFigure({ pod, marked }: Subject): FieldFigure {
   ]
   const amounts = Object.entries(limits).map((entry) => entry.join(' '))
   const value = amounts.join(', ') || NOT_SET
-  return { field: 'limits', value, meters, sentence: rules.filter(Boolean).join(' ') }
+  const sentence = rules.filter(Boolean).join(' ')
+  return { field: 'limits', value, sentence, ...(isKilled ? { steps: killing } : { meters }) }
 }
 
 const VOLUME_RULES: { readonly [type in keyof Volume]?: string } = {

@@ -87,7 +87,7 @@ function verdictOn(
   const texts = rejection.reasons.flatMap((reason) => {
     const changes = changesFor(reason, rejection.plugin, { pod, node, pods })
     return changes.length > 0 && reason.startsWith(INSUFFICIENT)
-      ? freeTextOf(node, pods, reason.slice(INSUFFICIENT.length))
+      ? `too little: ${freeTextOf(node, pods, reason.slice(INSUFFICIENT.length))}`
       : changes.map(changeText)
   })
   return texts.length > 0

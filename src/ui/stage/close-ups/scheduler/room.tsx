@@ -97,7 +97,7 @@ export function Room(props: Props) {
         </span>
         <span className="room-notes">{outcomeText(props)}</span>
       </div>
-      {(blindSpot || omitted) && <small>{blindSpot ?? `Not drawn: ${omitted}`}</small>}
+      {(blindSpot || omitted) && <small>{blindSpot ?? `No row for ${omitted}`}</small>}
     </div>
   )
 }

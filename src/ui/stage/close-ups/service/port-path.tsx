@@ -185,7 +185,7 @@ function FromPod({ service: { metadata, spec }, port, mark }: PortProps) {
       <b>From a pod</b>
       <p>
         <Field name="name">{namespace === 'default' ? name : `${name}.${namespace}`}</Field>
-        <Arrow />
+        {!isHeadless && <Arrow />}
         <Field name="clusterIP" mark={mark}>
           {spec.clusterIP}
         </Field>
