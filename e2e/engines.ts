@@ -37,6 +37,12 @@ async function walkThrough(tab: Tab, site: string, browser: string): Promise<voi
     await tab.expect(pastedApp)
   })
 
+  await stepOutsideChromium('open the picture of a line', async () => {
+    await tab.click(id('line-sign'))
+    await tab.expect([`${id('close-up')} [data-lit]`, 'replicas: 2'])
+    await tab.click(`${id('close-up')} [aria-label^="Close"]`)
+  })
+
   await test.step('type in the terminal', async () => {
     await tab.click(id('terminal-toggle'))
     await tab.expect([id('terminal-screen'), '$'])
