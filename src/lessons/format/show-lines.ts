@@ -24,13 +24,16 @@ function withFiles(show: Show, files: readonly LessonFile[], problems: Problem[]
 /** A step's `Show` sees the files up to its `Do`, and its `Why` also those of its solution. */
 export function withShownFiles(lesson: Lesson, problems: Problem[]): Lesson {
   const files = [...filesIn(lesson.start)]
+  // A text for students can lack the solution that had the line. It then shows nothing.
+  let reported = problems
   const steps = lesson.steps.map((step): Step => {
     files.push(...filesIn(step.start), ...filesOf(step.intro), ...filesOf(step.instructions))
-    const show = step.show && withFiles(step.show, files, problems)
+    const show = step.show && withFiles(step.show, files, reported)
     files.push(...filesOf(step.solutions[0] ?? []))
+    if (step.solutions[0]?.length === 0) reported = []
     if (!step.show?.lines && !step.whyShow?.lines) return step
     const isInherited = step.whyShow?.lines === step.show?.lines
-    const whyShow = step.whyShow && withFiles(step.whyShow, files, isInherited ? [] : problems)
+    const whyShow = step.whyShow && withFiles(step.whyShow, files, isInherited ? [] : reported)
     return { ...step, show, whyShow }
   })
   return { ...lesson, steps }

@@ -107,6 +107,11 @@ describe('line', () => {
     expect(step?.whyShow).not.toHaveProperty('open')
   })
 
+  it('stays valid without the solution that has the line', () => {
+    const text = withMarker(`${sections}### Why\n- line: web.yaml targetPort\n`)
+    expect(parseLesson(withoutSolutions(text)).ok).toBe(true)
+  })
+
   it.each([
     ['web.yaml targetPort', 'web.yaml has no line with "targetPort"'],
     ['app.yaml port', 'neither this step nor an earlier one has a file app.yaml'],
