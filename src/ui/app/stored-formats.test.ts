@@ -112,7 +112,7 @@ it("keeps the user's own sizes, each for its kind of work", () => {
   expect(wantedWidth('review', 1366, own)).toBe(683)
   loadLocalStorageOf('dragged')
   expect(ownSizesStore(pageFixture()).getState().draggedFor).toBe('1366 manifest')
-  loadLocalStorageOf('dragged-height')
+  loadLocalStorageOf('height')
   expect(ownSizesStore(pageFixture()).getState().heightDraggedFor).toBe('1366x657 tabs')
 })
 
