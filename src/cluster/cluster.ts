@@ -180,13 +180,14 @@ export class Cluster {
     else storage?.addArray()
     this.tap = new MessageTap(this.sim)
     this.#machineStateCache = new MachineStateCache(this.sim)
+    const objects = () => storedObjects(this, (entry) => extras().adviceOf(entry))
     this.trafficDeps = {
       sim: this.sim,
       requests: this.#machineDeps.requests,
       ingressHosts: new IngressHostResolver(this.sim, spec, publicAddresses),
-      diagnose: (response, url) => diagnose(response, url, storedObjects(this)),
+      diagnose: (response, url) => diagnose(response, url, objects()),
       findBrokenLink: (hops) =>
-        spec.calls ? findBrokenLink(hops, this.sim, storedObjects(this)) : undefined,
+        spec.calls ? findBrokenLink(hops, this.sim, objects()) : undefined,
     }
     this.traffic = new TrafficGenerator(this.trafficDeps, (visit) => {
       for (const listener of this.visitListeners) listener(visit)

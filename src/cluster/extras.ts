@@ -21,6 +21,7 @@ import { customResources } from '../control-plane/apiserver/custom-resources/cus
 import { Results } from '../explain/results/results'
 import { describeWrites, isObjectWrite } from '../explain/stories/object-write'
 import { callsInCopy, isStandIn } from '../lab/calls/stand-in-images'
+import { adviceOf } from '../lab/diagnosis/text'
 import { VolumeManager } from '../node/kubelet/volume-manager/volume-manager'
 import type { VolumeHost } from '../node/kubelet/volume-manager/volume-plugin'
 import { userland } from '../node/runtime/userland'
@@ -77,6 +78,7 @@ export const extras = {
   systemProcesses,
   // The diagnosis, the sentences of the captions, Follow and Why, and Auto's beats.
   Diagnoser,
+  adviceOf,
   Results,
   createAuto,
   createNarration,

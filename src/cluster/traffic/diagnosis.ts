@@ -9,7 +9,6 @@ import { type KubeObject, keyOf } from '../../api/object'
 import { storagePrefix } from '../../control-plane/apiserver/storage/keys'
 import type { TrafficResponse } from '../../lab/commands/commands'
 import { type Diagnosis, type Entry, objectId } from '../../lab/diagnosis/diagnosis'
-import { longText, sourceText } from '../../lab/diagnosis/text'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { shortName } from '../../lab/traffic/hop-text'
 import {
@@ -32,6 +31,7 @@ export interface DiagnosisObjects {
   endpointSlice(service: Service): KubeObject | undefined
   /** The Service's entry in the cluster's diagnosis. Undefined for a Service of the system. */
   entry(service: Service): Entry | undefined
+  adviceOf(entry: Entry): string
   /** The address of a node, for an example URL. Undefined if there is no node. */
   nodeIp(): string | undefined
   /** Undefined unless the hops pass a machine whose network can make a request time out. */
@@ -44,8 +44,14 @@ interface ObservedCluster {
   diagnose(onlyId: string): Diagnosis
 }
 
-/** Reads the objects directly from etcd, which doesn't affect the run. */
-export function storedObjects(cluster: ObservedCluster): DiagnosisObjects {
+/**
+ * Reads the objects directly from etcd, which doesn't affect the run. `adviceOf` is passed in, so
+ * that the causes' sentences stay out of the engine's first script.
+ */
+export function storedObjects(
+  cluster: ObservedCluster,
+  adviceOf: DiagnosisObjects['adviceOf'],
+): DiagnosisObjects {
   const { sim, spec } = cluster
   const list = <T extends KubeObject>(prefix: string) =>
     (newestMember(sim, spec)?.peek(prefix) ?? []).map(({ value, modRevision }): T => {
@@ -67,6 +73,7 @@ export function storedObjects(cluster: ObservedCluster): DiagnosisObjects {
       ),
     entry: ({ metadata: { namespace = '', name } }) =>
       cluster.diagnose(objectId({ kind: 'Service', namespace, name })).entries[0],
+    adviceOf,
     slowMachine: (hops) => slowMachineOn(sim, hops),
     nodeIp: () => (runningAs('worker') ?? (spec.hosted ? undefined : runningAs('master')))?.ip,
   }
@@ -247,7 +254,7 @@ function diagnoseTargetPort(
   const entry = objects.entry(service)
   if (entry?.state !== 'stuck')
     return { mend: 'If the program is still starting, add a readiness probe.' }
-  return { ...adviceOf(entry), hop: { ...hop, service: keyOf(service) } }
+  return { mend: objects.adviceOf(entry), hop: { ...hop, service: keyOf(service) } }
 }
 
 /** Returns the pods that a Service selects. */
@@ -259,12 +266,5 @@ export function podsOf(service: Service, objects: DiagnosisObjects): readonly Po
 /** Explains why a Service has no ready endpoints. Undefined if it needs none. */
 function diagnoseEndpoints(service: Service, objects: DiagnosisObjects): Advice | undefined {
   const entry = objects.entry(service)
-  return entry && entry.state !== 'ok' ? adviceOf(entry) : undefined
-}
-
-/** Returns an entry's cause without a countdown, and the field to check. */
-function adviceOf(entry: Entry): Advice {
-  const { source } = entry
-  const check = source?.type === 'object' && source.field[1] ? ` Check ${sourceText(source)}.` : ''
-  return { mend: `${longText(entry, Number.POSITIVE_INFINITY)}${check}` }
+  return entry && entry.state !== 'ok' ? { mend: objects.adviceOf(entry) } : undefined
 }

@@ -63,6 +63,13 @@ export function sourceText(source: Source): string {
   return `${objectId(source.object)} ${field.join('').slice(1)}`.trimEnd()
 }
 
+/** Returns an entry's cause without a countdown, and the field to check. */
+export function adviceOf(entry: Entry): string {
+  const { source } = entry
+  const check = source?.type === 'object' && source.field[1] ? ` Check ${sourceText(source)}.` : ''
+  return `${longText(entry, Number.POSITIVE_INFINITY)}${check}`
+}
+
 /** Returns the entries that aren't `ok`, without those that inherit their cause from another of them. */
 export function problemsOf({ entries }: Diagnosis): readonly Entry[] {
   const problems = entries.filter(({ state }) => state !== 'ok')
