@@ -160,7 +160,7 @@ test('a low window gives the stage its whole height beside the editor and the te
 kind: Pod
 metadata: { name: a-pod-that-asks-for-too-much }
 spec: { containers: [{ name: main, image: nginx, resources: { requests: { cpu: 2500 } } }] }`)
-    await expect(page.getByTestId('narrator')).toContainText('request for CPU')
+    await playground.until(page.getByTestId('narrator').filter({ hasText: 'request for CPU' }))
     await page.getByTestId('presenter-toggle').click()
     await expect(page.locator('html')).toHaveAttribute('data-presenter', 'true')
     await expect.poll(() => page.evaluate(brokenRules)).not.toContain("the narrator's text is cut")
