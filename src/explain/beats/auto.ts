@@ -28,6 +28,9 @@ const linesPerActionMax = 5
 /** A line whose wait ends at least this far ahead stays without a hold. */
 const lastingWaitMin = seconds(2)
 
+/** A wait of a minute has begun a moment before Auto sees it. */
+const teacherWaitMin = seconds(59)
+
 export interface AutoSources extends Omit<BeatSources, 'actions'> {
   now(): Micros
   /** The diagnosis that the page shows. It is read for every plan, so it must be cached. */
@@ -77,6 +80,8 @@ export class Auto {
   #line = { wording: '', untilMs: 0 }
   /** What Auto has done in the open step since the user's latest input. */
   #inStep: { readonly beganAt: Micros; beatCount: number; hasSkipped?: true } | undefined
+  /** The types of the waits that are left to the teacher, also in their last minute. */
+  #teacherWaits: ReadonlySet<Wait['type']> = new Set()
   #state: AutoState = {}
 
   constructor(sources: AutoSources) {
@@ -166,7 +171,7 @@ export class Auto {
     if (this.#options.isAsleep) return { speed: 0, untilMs: Number.POSITIVE_INFINITY }
     if (old.type === 'hold' && wallMs < old.untilMs) return { speed: 0, untilMs: old.untilMs }
     this.#readLine(now, wallMs)
-    const waits = this.#waits()
+    const waits = this.#leaveToTeacher(this.#waits(), now)
     const phase = this.#continue(waits, wallMs)
     if (phase.type === 'skip') return { speed: phase.speed, untilMs: Number.POSITIVE_INFINITY }
     const pace = this.#planPace(phase, waits, wallMs)
@@ -185,8 +190,20 @@ export class Auto {
     this.#phase = this.#beats.pending.length > 0 ? phase : this.#play(phase.sinceMs)
     const { wait, skipsInMs = Number.POSITIVE_INFINITY } = pace
     const state = pace.skipsInMs === undefined ? 'offered' : 'planned'
-    this.#publish({ wait: wait && { ...this.#describe(wait), state } })
+    const awaitsTeacher = (wait?.isBlocking && this.#teacherWaits.has(wait.type)) || undefined
+    this.#publish({ wait: wait && { ...this.#describe(wait), state, awaitsTeacher } })
     return { speed: 1, untilMs: wallMs + skipsInMs }
+  }
+
+  /** Makes the long waits count as watched, so that only a request skips them. */
+  #leaveToTeacher(waits: readonly TimedWait[], now: Micros): readonly TimedWait[] {
+    const isLong = ({ type, until, isOpenEnded }: Wait) =>
+      type !== 'goal' &&
+      !isOpenEnded &&
+      (until - now >= teacherWaitMin || this.#teacherWaits.has(type))
+    const long = this.#options.awaitsTeacher ? waits.filter(isLong) : []
+    this.#teacherWaits = new Set(long.map(({ type }) => type))
+    return waits.map((wait) => (long.includes(wait) ? { ...wait, isWatched: true } : wait))
   }
 
   /** Gives a new line of the open action its time, if it could otherwise vanish at once. */

@@ -48,6 +48,8 @@ export interface AutoState {
         readonly until: number | undefined
         /** `offered` means that Auto skips the wait only if the user asks for it. */
         readonly state: 'offered' | 'planned' | 'skipping'
+        /** True if it is offered only because the class may want to talk about it. */
+        readonly awaitsTeacher?: true | undefined
         /** The virtual time at which the skip began. Undefined unless the state is `skipping`. */
         readonly from?: number
       }
@@ -60,6 +62,8 @@ export interface AutoOptions {
   readonly defersBeats?: boolean
   /** With `onRequest`, waits are only offered. With `never`, only `skipToGoal` skips them. */
   readonly skipsWaits: 'always' | 'onRequest' | 'never'
+  /** If true, a wait of a minute or more is only offered. */
+  readonly awaitsTeacher?: boolean
   /** True while a lesson is open. Its steps stay in the run after it has closed. */
   readonly isInLesson?: boolean
   /** True if time alone can't finish the lesson's step. */

@@ -10,6 +10,7 @@ import { kubectlBridgeStore } from '../session/engine/kubectl-bridge'
 import type { Session } from '../session/owners/session'
 import { lessonStore, stepOf } from '../session/teaching/open-lesson'
 import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
+import { presenterStore } from '../session/view/presenter-mode'
 import { viewStore } from '../session/view/view-settings'
 import { editorLinkOf } from '../session/work/editor-link'
 import { isOnlyDemo } from '../welcome/demo-removal'
@@ -28,6 +29,7 @@ const sourcesOf = (session: Session) => ({
   bridge: kubectlBridgeStore(session.page),
   input: userInputStore(session.page),
   lesson: lessonStore(session.page),
+  presenter: presenterStore(session.page),
   spoilers: spoilersStore(session.page),
   view: viewStore(session.page),
   overlays: openOverlays,
@@ -65,6 +67,7 @@ function optionsOf(session: Session, sources: ReturnType<typeof sourcesOf>): Aut
     holdsBeats: hasStage && !hasClient && !isReloading && !open.includes('follow'),
     defersBeats,
     skipsWaits: isBusy ? 'onRequest' : 'always',
+    awaitsTeacher: sources.presenter.getState().on,
     ...(openLesson &&
       pacingOf(stepOf(openLesson), openLesson.status, {
         isBusy,

@@ -94,6 +94,25 @@ it('only offers to skip while the terminal is open', async () => {
   expect(page.text('skipping')).toMatch(/^skipping \d\d s$/)
 })
 
+it('leaves a long wait to the clicker in presenter mode, also in its last minute', async () => {
+  const wait = () => page.session.lab.get()?.auto?.wait
+  const untilOffered = async () => {
+    for (let ms = 0; ms < 40_000 && !wait()?.awaitsTeacher; ms += 500) await page.wait(500)
+    expect(wait()).toMatchObject({ type: 'podEviction', state: 'offered' })
+  }
+  await cutPower()
+  await page.click('presenter-toggle')
+  await untilOffered()
+  await page.advance('260s')
+  await page.choose('clock-menu', 'speed Auto')
+  await untilOffered()
+  const before = page.time
+  await page.wait(6000)
+  expect(page.time - before).toBeLessThan(seconds(7))
+  await page.press('{PageDown}', document.body)
+  await page.shows(() => expect(wait()?.state).toBe('skipping'))
+})
+
 it('skips nothing behind a confirmation', async () => {
   await cutPower()
   await page.press('r', page.get('page-menu-toggle'))

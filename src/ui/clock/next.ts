@@ -16,9 +16,11 @@ export function stepFollow(page: Page, move: 'next' | 'back'): boolean {
   return isOpen
 }
 
+/** In presenter mode, it skips the wait that Auto has left to the teacher. */
 export function stepForward(session: Session): void {
-  if (!stepFollow(session.page, 'next') && !fastForwardStore(session).getState().active)
-    void runToNextCaption(session)
+  if (stepFollow(session.page, 'next') || fastForwardStore(session).getState().active) return
+  if (session.lab.get()?.auto?.wait?.awaitsTeacher) session.engine.lab.pace({ type: 'skip' })
+  else void runToNextCaption(session)
 }
 
 export function stepBack(session: Session): void {
