@@ -262,7 +262,7 @@ function storeDefaultSettings(settings: object): void {
 export async function revealMenuItem(item: Locator): Promise<void> {
   const more = item.page().getByRole('menuitem', { name: 'More', exact: true })
   await expect(item.or(more).first()).toBeVisible()
-  if (!(await item.isVisible())) await more.press('ArrowRight')
+  if (!(await item.isVisible())) await more.press('Enter')
   await expect(item).toBeVisible()
 }
 

@@ -1,8 +1,9 @@
-import { ChevronRight, Search } from 'lucide-react'
-import { type ReactElement, useRef } from 'react'
+import { ChevronLeft, ChevronRight, Search } from 'lucide-react'
+import { type ReactElement, useRef, useState } from 'react'
 import { Menu, MenuItem, MenuSection, SubmenuTrigger } from 'react-aria-components/Menu'
 import { Popover } from 'react-aria-components/Popover'
 import { useOpenOverlay } from '../base/controls/open-overlays'
+import { small } from '../base/window-width'
 import { kindTitle } from '../session/objects/object-path'
 import { usePage, useSession } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
@@ -10,6 +11,14 @@ import { type MenuChoice, type OpenMenu, openMenu, showDetails } from '../sessio
 import type { ActionSection, ObjectAction } from './action'
 import { actionsFor } from './actions'
 import { foldMenu } from './fold-menu'
+
+/** On a phone, a menu begins this far from the window's left edge, wherever it was opened. */
+const SMALL_MARGIN = 8
+
+interface Entry extends ObjectAction {
+  /** Whether `run` shows another list in the same menu. */
+  readonly staysOpen?: boolean
+}
 
 function inspectChoice(page: Page, { subject, label }: MenuChoice): ObjectAction {
   const run = () => showDetails(page, subject)
@@ -22,6 +31,7 @@ export function ActionMenu({ menu }: { readonly menu: OpenMenu }) {
   const session = useSession()
   const anchor = useRef<HTMLSpanElement>(null)
   useOpenOverlay()
+  const isSmall = small.use()
   const { subject, choices = [] } = menu
   const all = subject && actionsFor(session, subject)
   const part = all?.find(({ id }) => id === menu.submenu)
@@ -38,7 +48,7 @@ export function ActionMenu({ menu }: { readonly menu: OpenMenu }) {
         ref={anchor}
         aria-hidden
         className="fixed size-px"
-        style={{ left: menu.x, top: menu.y }}
+        style={{ left: isSmall ? SMALL_MARGIN : menu.x, top: menu.y }}
       />
       <Popover
         isOpen
@@ -52,9 +62,44 @@ export function ActionMenu({ menu }: { readonly menu: OpenMenu }) {
         }}
         className={POPOVER_CLASS}
       >
-        <ActionList label={label} actions={actions} onClose={close} />
+        {isSmall ? (
+          <StackedList label={label} actions={actions} onClose={close} />
+        ) : (
+          <ActionList label={label} actions={actions} onClose={close} />
+        )}
       </Popover>
     </>
+  )
+}
+
+/** A phone has no room for a submenu beside its parent, so it takes the parent's place. */
+function StackedList({ label, actions, onClose }: ActionListProps) {
+  const [path, setPath] = useState<readonly string[]>([])
+  const opened = path.reduce<Partial<ObjectAction> | undefined>(
+    (parent, id) => parent?.children?.find((child) => child.id === id),
+    { label, children: actions },
+  )
+  const back: Entry = {
+    id: 'back',
+    label: 'Back',
+    icon: ChevronLeft,
+    section: 'look',
+    staysOpen: true,
+    run: () => setPath(path.slice(0, -1)),
+  }
+  const entries = (opened?.children ?? []).map(
+    (action): Entry =>
+      action.children
+        ? { ...action, staysOpen: true, run: () => setPath([...path, action.id]) }
+        : action,
+  )
+  return (
+    <ActionList
+      key={path.join()}
+      label={opened?.label ?? label}
+      actions={path.length > 0 ? [back, ...entries] : entries}
+      onClose={onClose}
+    />
   )
 }
 
@@ -62,7 +107,7 @@ export function ActionMenu({ menu }: { readonly menu: OpenMenu }) {
  * The classes of a menu's popover. React Aria sets its maximum height, and the menu inside scrolls.
  */
 const POPOVER_CLASS =
-  'flex min-w-60 flex-col rounded-xl border border-line bg-raised p-1 shadow-lg outline-none'
+  'flex max-w-[94vw] min-w-60 flex-col rounded-xl border border-line bg-raised p-1 shadow-lg outline-none'
 
 const HEADINGS: { readonly [section in ActionSection]: string } = {
   look: 'View',
@@ -79,7 +124,7 @@ const HEADINGS: { readonly [section in ActionSection]: string } = {
 
 interface ActionListProps {
   readonly label: string
-  readonly actions: readonly ObjectAction[]
+  readonly actions: readonly Entry[]
   readonly isSubmenu?: boolean
   onClose(): void
 }
@@ -120,9 +165,9 @@ function inSections(actions: readonly ObjectAction[]): [ActionSection, ObjectAct
  * Renders an action as a menu item or a submenu. Choosing a submenu item does not close the parent
  * menu by itself, so the item calls `onClose`.
  */
-function itemOf(action: ObjectAction, isInSubmenu: boolean, onClose: () => void): ReactElement {
+function itemOf(action: Entry, isInSubmenu: boolean, onClose: () => void): ReactElement {
   const { children } = action
-  if (!children || action.disabled) {
+  if (!children || action.disabled || action.staysOpen) {
     const run = () => {
       if (isInSubmenu) onClose()
       action.run()
@@ -143,7 +188,7 @@ function Item({
   action,
   hasSubmenu = false,
 }: {
-  readonly action: ObjectAction
+  readonly action: Entry
   readonly hasSubmenu?: boolean
 }) {
   return (
@@ -151,6 +196,7 @@ function Item({
       id={action.id}
       textValue={action.label}
       onAction={hasSubmenu ? undefined : action.run}
+      shouldCloseOnSelect={action.staysOpen ? false : undefined}
       data-action={action.id}
       className={({ isFocused, isDisabled, isOpen }) =>
         `flex items-center gap-2 rounded-lg px-2.5 py-1.5 text-[13px] -outline-offset-2 not-data-focus-visible:outline-none ${
@@ -159,11 +205,13 @@ function Item({
       }
     >
       <action.icon size={15} aria-hidden className="shrink-0" />
-      <span className="whitespace-nowrap">{action.label}</span>
+      <span className="truncate">{action.label}</span>
       {action.disabled && (
         <span className="ml-auto pl-3 text-xs text-muted">{action.disabled}</span>
       )}
-      {hasSubmenu && <ChevronRight size={14} aria-hidden className="ml-auto shrink-0 text-muted" />}
+      {action.children && !action.disabled && (
+        <ChevronRight size={14} aria-hidden className="ml-auto shrink-0 text-muted" />
+      )}
     </MenuItem>
   )
 }
