@@ -11,6 +11,7 @@ import type { Session } from '../../session/owners/session'
 import { type ObjectAction, submenu } from '../action'
 import { etcdActions } from './etcd-actions'
 import { killProcess, shortProcessName } from './machine-commands'
+import { stopActions } from './stop-component'
 
 /** The actions for a component on a machine. */
 export function componentActions(session: Session, key: string): readonly ObjectAction[] {
@@ -20,6 +21,7 @@ export function componentActions(session: Session, key: string): readonly Object
   const process = componentProcess(machine, ref.component)
   return [
     ...(ref.component === 'etcd' ? etcdActions(session, machine) : []),
+    ...stopActions(session, machine, ref.component),
     {
       id: 'kill',
       label: 'Kill',

@@ -39,6 +39,7 @@ import {
 } from './machine-commands'
 import { openSplitDialog } from './network-split'
 import { instanceActions } from './provider-actions'
+import { stopMenus } from './stop-component'
 import { machineZoneActions } from './zone-power'
 
 /** The actions for a machine and its Node: power, provider, network, cordon, drain and kill. */
@@ -53,7 +54,7 @@ export function machineActions(session: Session, id: string): readonly ObjectAct
       ...networkActions(session, machine, lab),
     ]),
     ...nodeActions(session, machine),
-    ...needing('faults', killMenus(session, machine)),
+    ...needing('faults', [...killMenus(session, machine), ...stopMenus(session, machine)]),
   ]
 }
 
@@ -220,6 +221,7 @@ function nodeActions(session: Session, machine: MachineState): ObjectAction[] {
             label: 'Cordon',
             icon: Ban,
             section: 'node',
+            common: true,
             run: () => void setCordon(session, id, true),
           },
       {

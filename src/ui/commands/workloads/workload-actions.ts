@@ -100,7 +100,7 @@ function rolloutActions(session: Session, workload: Workload): ObjectAction[] {
       icon: RotateCw,
       section: 'scale',
       primary: !isInProgress || rollbackBlocked !== undefined,
-      common: false,
+      common: true,
       disabled: pausedReason(session, workload),
       run: () => void restartRollout(session, workload),
     },

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { plainOutput } from './command-output'
+import { plainOutput } from './plain-output'
 
 it.each([
   ['the prompt', 'a\r\nb\r\n~ $ ', 'a\nb'],
