@@ -17,6 +17,7 @@ test('Stop shows what the scheduler, the controllers and a kubelet are for', asy
 
   await test.step('without a scheduler, a new pod stays Pending', async () => {
     await onAllMasters('Stop', 'kube-scheduler')
+    await expect(page.getByTestId('undo')).toHaveAccessibleName(/start kube-scheduler on master-1/)
     await playground.act(page.getByTestId('deployment'), 'Scale web to 3')
     await playground.advance('2m')
     await expect(playground.pods('[data-node=""]')).toHaveCount(1)

@@ -84,6 +84,8 @@ export interface LabState {
   readonly diagnosis?: Diagnosis | undefined
   /** The latest action's progress or result. Undefined before the first action, and for a real cluster. */
   readonly report?: ActionReport | undefined
+  /** The id of the latest action, which has no `report` until it has had an effect. Undefined if there is none. */
+  readonly latestAction?: number
   /** The workloads whose requests wait for CPU time, the busiest first. Undefined if there are none. */
   readonly bottlenecks?: readonly Bottleneck[]
   /** The resizes that autoscalers will make unless the load changes. Undefined if there are none. */

@@ -159,8 +159,10 @@ export class Driver {
     auto?.setTimers(physical)
     const isRunning = speed !== 0 || this.#activity !== 'steady'
     const diagnosis = isDiagnosed && this.#diagnoses.read(mayLag && isRunning)
+    const { latest } = this.cluster.sim.causes.actions
     return {
       ...physical,
+      ...(latest && { latestAction: latest.id }),
       ...(diagnosis && { diagnosis, report: this.cluster.results.report(diagnosis) }),
       ...(bottlenecks && { bottlenecks }),
       ...(auto && { auto: auto.state }),

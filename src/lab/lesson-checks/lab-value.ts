@@ -23,6 +23,7 @@ export type ReplayableState = Omit<
   | 'requests'
   | 'diagnosis'
   | 'report'
+  | 'latestAction'
   | 'bottlenecks'
   | 'isInferred'
   | 'startTime'

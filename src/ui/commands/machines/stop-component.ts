@@ -66,6 +66,8 @@ function selectFreeShell(session: Session): number {
 async function perform(session: Session, change: Change, isUndo = false): Promise<void> {
   const { verb, component, machines } = change
   const line = commandLine(change)
+  if (session.lab.get()?.speed === 0)
+    notify(session.page, 'The clock is paused. The command takes effect when it runs again.')
   const output = await typeAndRead(session, [line], { tab: selectFreeShell(session) })
   if (output === undefined) return
   const first = machines[0]!
@@ -79,7 +81,7 @@ async function perform(session: Session, change: Change, isUndo = false): Promis
   }
   // A shell doesn't return the action of a line, and Undo is offered only for the latest one.
   const state = await session.engine.lab.state().catch(() => undefined)
-  noteAction(session, state?.report?.action)
+  noteAction(session, state?.latestAction)
   const what = `${name} on ${formatList(machines.map(({ id }) => id))}`
   const { done, inverse } = VERBS[verb]
   const moved = verb === 'stop' ? 'away' : 'back'
