@@ -42,6 +42,7 @@ describe('a long menu', () => {
       'Explain this machine',
       'Power off',
       'Cut off from network',
+      'Cordon',
       'Drain',
       'Kill component',
       'More',
@@ -56,6 +57,7 @@ describe('a long menu', () => {
       'Scale web to 4',
       'Scale web to 2',
       'Set image of web…',
+      'Restart web',
       'Roll back web',
       'More',
     ])
@@ -69,6 +71,7 @@ describe('a long menu', () => {
 it('leaves a short menu whole', () => {
   expect(labels(menuOf({ kind: 'component', key: 'worker-1/runtime' }))).toEqual([
     'Show details',
+    'Stop',
     'Kill',
   ])
 })
