@@ -83,7 +83,11 @@ function Diagram({ closeUp, object }: { readonly closeUp: CloseUp; readonly obje
       {chains.slice(0, count).map((chain, at) => (
         <ChainRow
           key={`${chain.volumeName} ${chain.claimName}`}
-          {...{ chain, mark, storage, namespace, isHidden }}
+          chain={chain}
+          mark={mark}
+          storage={storage}
+          namespace={namespace}
+          isHidden={isHidden}
           isAboutVolume={object.kind === 'PersistentVolume'}
           isRepeated={at > 0 && chains[at - 1]?.volumeName === chain.volumeName}
         />

@@ -44,7 +44,14 @@ export default function ConfigurationCloseUp({ closeUp }: { readonly closeUp: Cl
   }, [kind, name])
   if (!object && !source) return <Missing noun={kind ?? 'object'} target={target} />
   // The key hides a Secret's values again when the frame shows another object.
-  return <Diagram key={`${kind} ${namespace} ${name}`} {...{ closeUp, source, namespace }} />
+  return (
+    <Diagram
+      key={`${kind} ${namespace} ${name}`}
+      closeUp={closeUp}
+      source={source}
+      namespace={namespace}
+    />
+  )
 }
 
 function useLookup(namespace: string): Lookup {
@@ -131,7 +138,7 @@ function Diagram(props: DiagramProps) {
         )}
         {toggle}
       </Heading>
-      <Notes {...{ groups, mark, isImmutable, isHidden }} />
+      <Notes groups={groups} mark={mark} isImmutable={isImmutable} isHidden={isHidden} />
       {total > 0 && count <= LABELED_LINES_MAX && (
         <div className="cu-config-labels cu-label">
           <span>In the API</span>

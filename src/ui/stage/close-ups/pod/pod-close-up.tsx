@@ -82,7 +82,7 @@ function Template({ workload, pod, mark }: TemplateProps) {
         <LastKnown />
       </Heading>
       {mark ? (
-        <MarkedPod {...{ pod, model, mark, note }} />
+        <MarkedPod pod={pod} model={model} mark={mark} note={note} />
       ) : (
         <PodDiagram pod={pod} model={model} />
       )}
@@ -128,7 +128,7 @@ function LivePod({ pod, view, mark, template }: LivePodProps) {
         <LastKnown />
       </Heading>
       {mark ? (
-        <MarkedPod {...{ pod, model, mark, template }} />
+        <MarkedPod pod={pod} model={model} mark={mark} template={template} />
       ) : (
         <PodDiagram pod={pod} model={model} isOff={isOff} />
       )}
