@@ -72,8 +72,7 @@ import { withEgressPolicies } from './pod-egress'
 import { podProgramsOf, scriptPrograms, storagePrograms } from './pod-programs'
 import { Registries } from './registries'
 import { Storage } from './storage'
-import { findBrokenLink } from './traffic/broken-link'
-import { diagnose, storedObjects } from './traffic/diagnosis'
+import { failureExplainers } from './traffic/failure-explainers'
 import { IngressHostResolver } from './traffic/ingress-hosts'
 import { RequestObserver } from './traffic/request-observer'
 import { sendTraffic, type TrafficDeps } from './traffic/traffic'
@@ -180,14 +179,11 @@ export class Cluster {
     else storage?.addArray()
     this.tap = new MessageTap(this.sim)
     this.#machineStateCache = new MachineStateCache(this.sim)
-    const objects = () => storedObjects(this, (entry) => extras().adviceOf(entry))
     this.trafficDeps = {
       sim: this.sim,
       requests: this.#machineDeps.requests,
       ingressHosts: new IngressHostResolver(this.sim, spec, publicAddresses),
-      diagnose: (response, url) => diagnose(response, url, objects()),
-      findBrokenLink: (hops) =>
-        spec.calls ? findBrokenLink(hops, this.sim, objects()) : undefined,
+      ...failureExplainers(this, (entry) => extras().adviceOf(entry)),
     }
     this.traffic = new TrafficGenerator(this.trafficDeps, (visit) => {
       for (const listener of this.visitListeners) listener(visit)

@@ -38,7 +38,7 @@ export interface DiagnosisObjects {
   slowMachine(hops: readonly Hop[]): string | undefined
 }
 
-interface ObservedCluster {
+export interface ObservedCluster {
   readonly sim: Simulation
   readonly spec: ClusterSpec
   diagnose(onlyId: string): Diagnosis
