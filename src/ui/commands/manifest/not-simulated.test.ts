@@ -15,11 +15,8 @@ const schema = JSON.parse(
 
 const commentLines = /^ *(\/\/|\/\*\*|\* ).*$/gm
 
-/**
- * The source files, without comments, of the components that act on fields. The API server and
- * `api` only store and validate them.
- */
-const engine = [
+/** The components that act on fields. The API server and most of `api` only store and validate them. */
+const engineFiles = [
   'node',
   'userland/images',
   'control-plane/scheduler',
@@ -31,11 +28,14 @@ const engine = [
 ].flatMap((directory) =>
   readdirSync(path.join(src, directory), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts') && !/test|testing|-flags/.test(file))
-    .map((file) => ({
-      file: `${directory}/${file.replaceAll(path.sep, '/')}`,
-      text: readFileSync(path.join(src, directory, file), 'utf8').replace(commentLines, ''),
-    })),
+    .map((file) => `${directory}/${file.replaceAll(path.sep, '/')}`),
 )
+
+/** Their source without comments, and the rules of policies that the nodes share with the page. */
+const engine = [...engineFiles, 'api/machinery/network-policies.ts'].map((file) => ({
+  file,
+  text: readFileSync(path.join(src, file), 'utf8').replace(commentLines, ''),
+}))
 
 /**
  * Names of unsimulated fields that still occur in the engine's source for another reason, each with
