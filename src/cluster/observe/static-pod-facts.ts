@@ -24,7 +24,7 @@ export function staticPodFacts(machine: Machine, name: string): StaticPodFacts |
     if (invalid) return { obstacle: { type: 'invalidManifest', ...invalid } }
     return isRenamed ? {} : { obstacle: { type: 'noManifest', directory } }
   }
-  // Of two manifests with the same name, only one has a pod worker.
+  // If two manifests have the same name, only one gets a pod worker.
   const [report] = own.flatMap(({ metadata }) => kubelet.podReport(metadata.uid ?? '') ?? [])
   if (!report) return { isNew: true }
   const obstacle = obstacleOf(report)

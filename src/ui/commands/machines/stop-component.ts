@@ -75,7 +75,7 @@ async function perform(session: Session, change: Change, isUndo = false): Promis
   // Both commands print nothing unless they fail.
   const error = plainOutput(output, line)
   if (error) {
-    const where = machines.length > 1 ? 'every master' : first.id
+    const where = machines.length > 1 ? 'at least one master' : first.id
     notify(session.page, `Couldn't ${verb} ${name} on ${where}. ${error}`, 'bad')
     return
   }

@@ -37,7 +37,7 @@ function without<T extends Keyed>(list: readonly T[], other: readonly Keyed[]): 
   return list.filter((entry) => !keys.has(keyOf(entry)))
 }
 
-/** Of two entries with one key, that of `first` stays. */
+/** If both lists have an entry with the same key, keeps the one in `first`. */
 function union<T extends Keyed>(first: readonly T[], second: readonly T[]): T[] {
   return [...first, ...without(second, first)]
 }

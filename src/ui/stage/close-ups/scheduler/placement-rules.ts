@@ -139,7 +139,7 @@ export function ruleOf({ spec }: Pod, mark: Mark): Rule {
   }
 }
 
-interface Surroundings {
+interface PlacementContext {
   readonly pod: Pod
   readonly nodes: readonly Node[]
   readonly podsByNode: ReadonlyMap<string, readonly Pod[]>
@@ -153,7 +153,7 @@ function labelText({ metadata: { labels } }: Node, key: string): string {
 function domainText(
   node: Node,
   term: PodAffinityTerm,
-  { pod, nodes, podsByNode }: Surroundings,
+  { pod, nodes, podsByNode }: PlacementContext,
 ): string {
   const { topologyKey: key, labelSelector, namespaces = [pod.metadata.namespace] } = term
   const domain = node.metadata.labels?.[key]
@@ -175,8 +175,8 @@ function domainText(
 }
 
 /** Returns the labels, taints or pods of a node that the field `part` is compared with. */
-export function factsOn(node: Node, part: string, around: Surroundings): readonly string[] {
-  const { spec } = around.pod
+export function factsOn(node: Node, part: string, context: PlacementContext): readonly string[] {
+  const { spec } = context.pod
   switch (part) {
     case 'nodeSelector':
       return Object.keys(spec.nodeSelector ?? {}).map((key) => labelText(node, key))
@@ -185,7 +185,7 @@ export function factsOn(node: Node, part: string, around: Surroundings): readonl
         .flat()
         .flatMap((term) => term.matchExpressions ?? [])
       const labels = expressions.map(({ key }) => labelText(node, key))
-      const domains = podTermsOf(spec).map(([, term]) => domainText(node, term, around))
+      const domains = podTermsOf(spec).map(([, term]) => domainText(node, term, context))
       return [...new Set([...labels, ...domains])]
     }
     case 'tolerations': {
@@ -197,7 +197,7 @@ export function factsOn(node: Node, part: string, around: Surroundings): readonl
     }
     case 'topologySpreadConstraints':
       return [
-        ...new Set(spec.topologySpreadConstraints?.map((one) => domainText(node, one, around))),
+        ...new Set(spec.topologySpreadConstraints?.map((one) => domainText(node, one, context))),
       ]
     default:
       return []

@@ -53,7 +53,7 @@ export default function SchedulerCloseUp({ closeUp }: { readonly closeUp: CloseU
   return <Scheduler key={JSON.stringify(closeUp.mark)} closeUp={closeUp} />
 }
 
-/** Of pods that were created together, takes the one that the scheduler handled last. */
+/** If several pods were created together, returns the one that the scheduler handled last. */
 function useLastScheduled(pods: readonly Pod[]) {
   const candidates = useMemo(() => candidatesOf(pods), [pods])
   const inspections = useInspections<PodInspection>(
