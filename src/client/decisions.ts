@@ -26,7 +26,7 @@ export function withRule(cause: Cause, rule: Rule | undefined): Cause {
   return rule && cause.decision ? { ...cause, decision: { ...cause.decision, rule } } : cause
 }
 
-/** Words how many pods a controller works on at once, as a rule's manner. */
+/** Words how many pods a controller works on at once, for `Rule.how`. */
 export const formatPace = (count: number): string =>
   count === 1 ? 'one at a time' : `up to ${count} at a time`
 

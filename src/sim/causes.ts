@@ -45,7 +45,7 @@ export interface Rule {
   /** What the rule governs. */
   readonly topic: 'start' | 'replacement' | 'update' | 'placement' | 'cleanup'
   /** Continues a sentence about the pods: `one at a time`. */
-  readonly manner?: string | undefined
+  readonly how?: string | undefined
   /** A sentence with the settings that apply: `maxSurge is 1, and maxUnavailable is 0.` */
   readonly text: string
   /** The name of the workload that has these settings. Undefined for the scheduler's rules. */

@@ -29,7 +29,8 @@ export interface ControlPlane {
   readonly endpoint?: string | undefined
 }
 
-const roles = {
+/** What the diagnosis calls the holder of each Lease. */
+export const roles = {
   'kube-controller-manager': 'the controller manager',
   'kube-scheduler': 'the scheduler',
 } as const

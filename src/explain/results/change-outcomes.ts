@@ -101,7 +101,7 @@ function creationOutcome(
     return {
       type: 'completed',
       ...timed('Completed', { from: group.from, to: end, rest }),
-      lead: job && rule?.manner ? [job.replace(/\.$/, `, ${rule.manner}.`), rule.text] : undefined,
+      lead: job && rule?.how ? [job.replace(/\.$/, `, ${rule.how}.`), rule.text] : undefined,
       counts: [job || `${subject} ${has} succeeded.`],
       details: [],
       tone: 'good',
@@ -199,15 +199,15 @@ function updateLead(group: ActionGroup, rollouts: readonly Change[]): Statements
   if (!rule || rules.length < all.length || all.some((one) => one.updated < one.desired))
     return undefined
   if (other) {
-    const clauses = rules.map(({ workload, manner }) => manner && `${workload} ${manner}`)
+    const clauses = rules.map(({ workload, how }) => how && `${workload} ${how}`)
     return clauses.every(Boolean) && all.length === 2
       ? [`The pods were replaced: those of ${clauses.join(', and those of ')}.`]
       : undefined
   }
   const [replaced] = group.effects.of('ended', 'template')
   if (!replaced || replaced.count <= 1) return undefined
-  const manner = rule.manner ? `, ${rule.manner}` : ''
-  return [`${replaced.count} pods of ${rule.workload} were replaced${manner}.`, rule.text]
+  const how = rule.how ? `, ${rule.how}` : ''
+  return [`${replaced.count} pods of ${rule.workload} were replaced${how}.`, rule.text]
 }
 
 function scalingOutcome(

@@ -79,5 +79,5 @@ function replacementLead(group: ActionGroup, { type, period }: Outcome): Stateme
   const rule = group.ruleOn('replacement')
   if (!rule || controller !== 'StatefulSet' || pods.length > namedPodsMax) return undefined
   const names = formatList(pods.toSorted())
-  return [`${names} ${pluralize(pods.length, 'is')} back, ${rule.manner}.`, rule.text]
+  return [`${names} ${pluralize(pods.length, 'is')} back, ${rule.how}.`, rule.text]
 }

@@ -7,6 +7,7 @@ import { longText } from '../../lab/diagnosis/text'
 import { machineNames } from '../../lab/diagnosis/wording'
 import { capitalize, formatList, pluralize } from '../../lab/explanations/words'
 import { quorumOf } from '../../lab/quorum'
+import { roles as leaseRoles } from '../diagnosis/control-plane'
 import type { Facts } from '../diagnosis/facts'
 import { isDisplacement } from '../effects/effect-list'
 import type { ActionGroup } from './action-group'
@@ -108,9 +109,8 @@ function incidentOutcome(
 function leaderTexts({ hadElection, inactiveRoles }: Incident, { machinery }: Facts) {
   const roles = [...inactiveRoles].sort()
   const leader = machinery && !machinery.isHosted && quorumOf(machinery.state).leader
-  const lease = machinery?.state.leases?.find(
-    ({ name }) => `the ${name.replace('kube-', '').replace('-', ' ')}` === roles[0],
-  )
+  const [leaseName] = Object.entries(leaseRoles).find(([, role]) => role === roles[0]) ?? []
+  const lease = machinery?.state.leases?.find(({ name }) => name === leaseName)
   const place = lease && !roles[1] && !machinery?.isHosted ? `, on ${lease.machine}` : ''
   const clauses = [
     hadElection && leader && `${leader.machine} leads etcd`,

@@ -45,7 +45,7 @@ const MACHINES: readonly (readonly [mark: Mark, meaning: string, needs?: Capabil
 
 const SAMPLE_BLOCKS = [1, 1, 2].map((hue, index) => ({ key: `${index}`, hue, share: 0.25 }))
 
-/** Renders nothing for a look that an attached cluster never has. */
+/** On an attached cluster, it leaves out the looks that need the simulator. */
 function LookRow({ look, children }: { readonly look: Look; readonly children: ReactNode }) {
   const session = useSession()
   if (look.isSimulated && !supports(session, 'xray')) return null

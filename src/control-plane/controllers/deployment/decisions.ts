@@ -108,18 +108,23 @@ export function explainRolloutStep(
   return isNew ? cause : withRule(cause, updateRule(deployment))
 }
 
+/** A percentage comes with the number of pods to which it was rounded. */
+const formatLimit = (given: string | number | undefined, count: number): string =>
+  typeof given === 'string' ? `${given} (${formatPods(count)})` : `${count}`
+
 function updateRule(deployment: Deployment): Rule {
   const rule = { topic: 'update', workload: deployment.metadata.name } as const
   if (!isRollingUpdate(deployment)) {
     const text = 'The strategy Recreate stops all old pods before it starts a new one.'
-    return { ...rule, manner: 'all at once', text }
+    return { ...rule, how: 'all at once', text }
   }
   const [{ surge }, unavailable] = [fenceposts(deployment), maxUnavailable(deployment)]
   const pace = surge + unavailable
+  const limits = deployment.spec.strategy?.rollingUpdate
   return {
     ...rule,
-    manner: pace < desiredReplicas(deployment) ? formatPace(pace) : undefined,
-    text: `maxSurge is ${surge}, and maxUnavailable is ${unavailable}.`,
+    how: pace < desiredReplicas(deployment) ? formatPace(pace) : undefined,
+    text: `maxSurge is ${formatLimit(limits?.maxSurge, surge)}, and maxUnavailable is ${formatLimit(limits?.maxUnavailable, unavailable)}.`,
   }
 }
 

@@ -121,7 +121,7 @@ function paceRule({ metadata, spec: { completions = 1, parallelism = 1 } }: Job)
   return {
     topic: 'start',
     workload: metadata.name,
-    manner: parallelism < completions ? formatPace(parallelism) : undefined,
+    how: parallelism < completions ? formatPace(parallelism) : undefined,
     text: `completions is ${completions}, and parallelism is ${parallelism}.`,
   }
 }

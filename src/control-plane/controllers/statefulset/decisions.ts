@@ -63,7 +63,7 @@ export function explainStep(
 const orderRule = ({ metadata }: StatefulSet): Rule => ({
   topic: 'start',
   workload: metadata.name,
-  manner: 'in order',
+  how: 'in order',
   text: 'A StatefulSet creates a pod only when those before it are ready.',
 })
 
@@ -72,7 +72,7 @@ function identityRule({ metadata, spec }: StatefulSet): Rule {
   return {
     topic: 'replacement',
     workload: metadata.name,
-    manner: hasClaims ? 'with the same name and claim' : 'with the same name',
+    how: hasClaims ? 'with the same name and claim' : 'with the same name',
     text: `A StatefulSet's new pod takes over the old one's identity${hasClaims ? ' and storage' : ''}.`,
   }
 }
