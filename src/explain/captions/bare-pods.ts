@@ -7,15 +7,8 @@ import { effectOn } from '../effects/effect-reader'
 import { effectText } from '../effects/effect-text'
 import { podEndOf } from '../effects/pod-ends'
 import type { Context } from './context'
-import { beginsDeletion, type Change, type Narrator, subjectOf } from './narrator'
-import {
-  cantStartText,
-  runsBadlyText,
-  type Trouble,
-  troubleOf,
-  troubleReasons,
-  watchReadiness,
-} from './pod-trouble'
+import { about, beginsDeletion, type Change, type Narrator } from './narrator'
+import { type Trouble, troubleOf, troubleReasons, troubleText, watchReadiness } from './pod-trouble'
 import { recoveryPeriod } from './workloads'
 
 /** A bare pod that isn't ready yet, or has a problem. */
@@ -23,6 +16,11 @@ interface OpenPod {
   /** The last reported problem and its caption. Undefined if there was none. */
   trouble?: { readonly kind: Trouble['kind']; readonly caption: number }
 }
+
+const endLooks = {
+  succeeded: { tone: 'good', reason: 'Succeeded', mark: 'recovery' },
+  failed: { tone: 'bad', reason: 'Failed', mark: 'failure' },
+} as const
 
 /** Narrates bare pods, which have no controller. Nothing replaces them, so each has its own captions. */
 export class BarePodNarrator implements Narrator {
@@ -40,7 +38,8 @@ export class BarePodNarrator implements Narrator {
       this.#close(pod)
       if (beginsDeletion(change) && !isPodTerminal(pod))
         this.#narrateDeletion(change as Change<Pod>)
-      else if (before && !isPodTerminal(before) && step.verb !== 'delete') this.#narrateEnd(pod)
+      else if (before && !isPodTerminal(before) && step.verb !== 'delete')
+        this.#narrateEnd(change as Change<Pod>)
       return
     }
     if (!before) this.#open.set(keyOf(pod), {})
@@ -53,17 +52,18 @@ export class BarePodNarrator implements Narrator {
     const key = keyOf(pod)
     const open = this.#open.get(key)
     const trouble = troubleOf(pod, context)
-    const { name, namespace } = pod.metadata
-    const base = { subjects: [subjectOf(pod)], namespace }
+    const { name } = pod.metadata
+    const base = about(pod)
+    const lead = `Pod ${name} isn't ready`
     context.captions.revise(open?.trouble?.caption, { ahead: trouble?.ahead })
     if (!isReady(pod)) context.clearTimer(`recovery ${key}`)
     if (trouble && trouble.kind !== open?.trouble?.kind) {
       const { kind, ahead } = trouble
-      const words = { reason: troubleReasons[kind], text: troubleText(name, trouble), ahead }
+      const words = { reason: troubleReasons[kind], text: troubleText(lead, trouble), ahead }
       const caption = context.add({ ...base, ...words, tone: 'bad', mark: 'failure' })
       this.#open.set(key, { trouble: { kind, caption } })
-    } else if (trouble?.fix)
-      context.captions.revise(open?.trouble?.caption, { text: troubleText(name, trouble) })
+    } else if (trouble?.cause.type === 'crashesBecause')
+      context.captions.revise(open?.trouble?.caption, { text: troubleText(lead, trouble) })
     if (trouble || !open || !isReady(pod)) return
     const isLooping = open.trouble?.kind === 'crash' || open.trouble?.kind === 'memory'
     const image = imagesOf(pod).map(shortImage).join(' and ')
@@ -85,25 +85,20 @@ export class BarePodNarrator implements Narrator {
     this.#open.delete(key)
   }
 
-  #narrateEnd(pod: Pod): void {
-    if (pod.metadata.deletionTimestamp || !isPodTerminal(pod)) return
+  #narrateEnd(change: Change<Pod>): void {
+    const context = this.#context
+    const { object: pod } = change
+    const end = podEndOf(change, context.record, undefined)
     // An eviction has its caption already.
-    if (this.#context.captionedStep === this.#context.step) return
-    const outcome =
-      pod.status.phase === 'Succeeded'
-        ? ({
-            tone: 'good',
-            reason: 'Succeeded',
-            mark: 'recovery',
-            text: succeededText(pod),
-          } as const)
-        : ({
-            tone: 'bad',
-            reason: 'Failed',
-            mark: 'failure',
-            text: failedText(pod, this.#context),
-          } as const)
-    this.#context.add({ ...outcome, subjects: [subjectOf(pod)], namespace: pod.metadata.namespace })
+    if (!end || pod.metadata.deletionTimestamp || context.captionedStep === context.step) return
+    const ended = pod.status.containerStatuses?.find(({ state }) => state?.terminated?.exitCode)
+    const known = context.crashReasons.get(keyOf(pod))?.get(ended?.name ?? '')
+    const text = effectText(effectOn(pod, end), { rest: known && ` because ${known.cause}` })
+    context.add({
+      ...endLooks[end.reason === 'succeeded' ? 'succeeded' : 'failed'],
+      ...about(pod),
+      text: known ? `${text} ${known.fix}` : text,
+    })
   }
 
   #narrateDeletion(change: Change<Pod>): void {
@@ -127,46 +122,5 @@ export class BarePodNarrator implements Narrator {
       namespace,
       isInput: step.actor === 'user',
     })
-  }
-}
-
-function succeededText({ metadata, spec }: Pod): string {
-  const which = spec?.containers.length === 1 ? 'Its container' : 'All its containers'
-  return `Pod ${metadata.name} succeeded. ${which} ended with exit code 0.`
-}
-
-/**
- * Explains why a bare pod failed, with the container's exit code or the kubelet's reason, such as
- * an eviction.
- */
-function failedText(pod: Pod, { crashReasons }: Context): string {
-  const { metadata, spec, status } = pod
-  const prefix = `Pod ${metadata.name} failed`
-  const ended = status?.containerStatuses?.find(({ state }) => state?.terminated?.exitCode)
-  if (status?.reason || !ended)
-    return `${prefix}. ${status?.message ?? status?.reason ?? ''}`.trim()
-  const known = crashReasons.get(keyOf(pod))?.get(ended.name)
-  if (known) return `${prefix} because ${known.cause}. ${known.fix}`
-  const then =
-    spec?.restartPolicy === 'Never' ? " Its restartPolicy is Never, so it isn't restarted." : ''
-  const { reason, exitCode } = ended.state?.terminated ?? {}
-  const how =
-    reason === 'OOMKilled'
-      ? 'because the kernel killed it for lack of memory (OOMKilled)'
-      : `with exit code ${exitCode}`
-  return `${prefix} ${how}.${then}`
-}
-
-function troubleText(name: string, trouble: Trouble): string {
-  switch (trouble.kind) {
-    case 'image':
-    case 'pull':
-    case 'config':
-    case 'program':
-      return cantStartText(trouble, `pod ${name} can't start.`)
-    case 'pending':
-      return `Pod ${name} is Pending because ${trouble.cause}.`
-    default:
-      return runsBadlyText(`Pod ${name}`, trouble)
   }
 }

@@ -47,7 +47,10 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
   /** The holder of each leader Lease, by the Lease's name. */
   readonly leaders = new Map<string, Leader>()
   /** The last probe that made the kubelet kill a container, by the key of an existing pod. */
-  readonly failedProbes = new Map<string, FailedProbe>()
+  readonly failedProbes = new Map<
+    string,
+    { readonly failure: ProbeFailure; readonly time: Micros }
+  >()
   /** Whose memory had run out at the latest OOM kill, by the key of an existing pod. */
   readonly oomScopes = new Map<string, ContainerDetail['oom']>()
   /** When the latest crash back-off ends, by the key of an existing pod and its container's name. */
@@ -163,8 +166,8 @@ export class Context<Facts extends ClusterFacts | undefined = ClusterFacts | und
   }
 }
 
-interface FailedProbe {
-  readonly probe: string
-  readonly time: Micros
-  readonly isThrottled?: boolean
+export interface ProbeFailure {
+  readonly probe: 'liveness' | 'startup'
+  /** Continues a sentence about the failure. Can be empty. */
+  readonly detail: string
 }

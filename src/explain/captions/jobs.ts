@@ -1,11 +1,12 @@
-import type { Job } from '../../api/generated/batch-v1'
+import type { Job, JobCondition } from '../../api/generated/batch-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf } from '../../api/object'
 import { formatCount } from '../../lab/explanations/words'
+import { triesText } from '../results/job-tries'
 import type { Context } from './context'
-import { type Change, type Narrator, subjectOf, unknownActor } from './narrator'
+import { about, type Change, type Narrator, unknownActor } from './narrator'
 import { idOf } from './object-index'
-import { cantStartText, troubleOf } from './pod-trouble'
+import { troubleOf, troubleText } from './pod-trouble'
 
 /** The runs of one CronJob. Each run's captions replace those of the last successful run. */
 interface Runs {
@@ -36,8 +37,8 @@ export class JobNarrator implements Narrator {
 
   #narrateJob({ object: job, before, after, step }: Change<Job>): void {
     const context = this.#context
-    const { name, namespace } = job.metadata
-    const base = { subjects: [subjectOf(job)], namespace }
+    const { name } = job.metadata
+    const base = about(job)
     const cronJob = controllerOf(job)?.kind === 'CronJob' ? controllerOf(job) : undefined
     const end = endOf(job)
     if (!after || end) this.#stuck.delete(idOf(job))
@@ -49,7 +50,7 @@ export class JobNarrator implements Narrator {
     }
     if (!end || !before || endOf(before)) return
     if (end.type === 'Failed') {
-      const text = failedText(job, end)
+      const text = triesText({ job, retryAt: undefined }, 0) ?? `Job ${name} failed. ${end.message}`
       context.add({ ...base, tone: 'bad', reason: 'Failed', mark: 'failure', text })
       return
     }
@@ -80,42 +81,15 @@ export class JobNarrator implements Narrator {
     const job = context.index.get<Job>(context.index.workloadOf(pod) ?? '')
     const trouble = troubleOf(pod, context)
     if (!job || !trouble || endOf(job) || this.#stuck.has(idOf(job))) return
-    const { kind, cause, fix = '' } = trouble
-    const { name, namespace } = job.metadata
-    const startsBadly =
-      kind === 'image' || kind === 'pull' || kind === 'config' || kind === 'program'
-    const state = kind === 'pending' ? `is Pending because ${cause}` : cause
-    const text = startsBadly
-      ? cantStartText(trouble, `Job ${name} can't run.`)
-      : `A pod of Job ${name} ${state}. ${fix}`.trim()
     this.#stuck.add(idOf(job))
-    const subjects = [subjectOf(job)]
-    context.add({ tone: 'bad', reason: 'Stuck', mark: 'failure', text, subjects, namespace })
+    const text = troubleText(`Job ${job.metadata.name} is stuck`, trouble)
+    context.add({ ...about(job), tone: 'bad', reason: 'Stuck', mark: 'failure', text })
   }
 }
 
 /** Returns the condition with which a Job ended. Undefined while it runs. */
-function endOf({ status }: Job): (JobFailure & { readonly type: string }) | undefined {
+function endOf({ status }: Job): JobCondition | undefined {
   return status?.conditions?.find(
     ({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True',
   )
-}
-
-interface JobFailure {
-  readonly reason?: string
-  readonly message?: string
-}
-
-function failedText({ metadata, spec, status }: Job, { reason, message }: JobFailure): string {
-  const { name } = metadata
-  const failures = status?.failed ?? 0
-  const limit = spec?.backoffLimit ?? 6
-  // With the restartPolicy OnFailure, the limit counts the restarts of containers instead.
-  if (reason === 'BackoffLimitExceeded' && failures > limit) {
-    return `${formatCount(failures, 'pod')} of Job ${name} failed, more than its backoffLimit of ${limit} allows, so the Job failed.`
-  }
-  if (reason === 'DeadlineExceeded') {
-    return `Job ${name} failed because it ran longer than its activeDeadlineSeconds of ${spec?.activeDeadlineSeconds}.`
-  }
-  return `Job ${name} failed. ${message ?? ''}`.trim()
 }

@@ -8,12 +8,12 @@ import { crashReasonOf } from '../diagnosis/crash-reasons'
 import { effectOn } from '../effects/effect-reader'
 import { effectText } from '../effects/effect-text'
 import { containerEndOf } from '../effects/pod-ends'
-import type { Context } from './context'
-import { type Change, machineSubjects, type Narrator, subjectOf } from './narrator'
+import type { Context, ProbeFailure } from './context'
+import { type Change, type Narrator, subjectOf } from './narrator'
 import { failedProbeOf } from './pod-trouble'
 
 /** The probes whose failure makes the kubelet kill the container, by the reason of their step. */
-const killingProbes = new Map([
+const killingProbes = new Map<string, ProbeFailure['probe']>([
   ['LivenessProbeFailed', 'liveness'],
   ['StartupProbeFailed', 'startup'],
 ])
@@ -28,7 +28,7 @@ export class RestartNarrator implements Narrator {
 
   onAction(step: CauseStep): void {
     const { verb, object, detail, time } = step
-    const { index, failedProbes, crashReasons, backOffEnds } = this.#context
+    const { index, failedProbes, crashReasons, backOffEnds, oomScopes } = this.#context
     if (verb !== 'exit' && verb !== 'probe' && verb !== 'backOff') return
     const key = `${object?.namespace}/${object?.name}`
     if (!index.pods.has(key)) return
@@ -38,35 +38,16 @@ export class RestartNarrator implements Narrator {
       isThrottled,
       lastOutput,
       backOffMicros,
+      oom,
     } = detail as ContainerDetail
     if (backOffMicros)
       backOffEnds.set(key, new Map(backOffEnds.get(key)).set(container, time + backOffMicros))
     const probe = killingProbes.get(reason)
-    if (probe) failedProbes.set(key, { probe, time, isThrottled })
+    const cause = isThrottled ? ' while CPU-throttled' : ''
+    if (probe) failedProbes.set(key, { failure: { probe, detail: cause }, time })
     if (verb !== 'exit') return
     crashReasons.set(key, new Map(crashReasons.get(key)).set(container, crashReasonOf(lastOutput)))
-    this.#narrateOomKill(step)
-  }
-
-  /** Narrates a kill by the OOM killer of a full node, which no status tells from that at a limit. */
-  #narrateOomKill({ object, detail, machine }: CauseStep): void {
-    const context = this.#context
-    const key = `${object?.namespace}/${object?.name}`
-    const pod = context.index.pods.get(key)
-    const { oom } = detail as ContainerDetail
-    if (!oom || !pod) return
-    const before = context.oomScopes.get(key)
-    context.oomScopes.set(key, oom)
-    // A crash loop has its own caption.
-    if (oom !== 'node' || before === 'node') return
-    context.group(`oom ${machine}`, key, ({ length }) => ({
-      tone: 'bad',
-      reason: 'OOMKilled',
-      mark: 'failure',
-      text: `${machine} ran out of memory, so the kernel killed ${length === 1 ? `a container of pod ${pod.metadata.name}` : `containers of ${length} pods`}.`,
-      subjects: [subjectOf(pod), ...machineSubjects([machine])],
-      namespace: pod.metadata.namespace,
-    }))
+    if (oom) oomScopes.set(key, oom)
   }
 
   onWrite(change: Change): void {
@@ -84,7 +65,9 @@ export class RestartNarrator implements Narrator {
     const { name, namespace } = pod.metadata
     const run = restarted.lastState?.terminated
     const oom = context.oomScopes.get(keyOf(pod))
-    const effect = effectOn(pod, containerEndOf({ ...run, oom }, failedProbeOf(pod, run, context)))
+    const failure = failedProbeOf(pod, run, context)
+    const probe = failure && `${failure.probe} probe${failure.detail}`
+    const effect = effectOn(pod, containerEndOf({ ...run, oom }, probe))
     const which = pod.spec.containers.length > 1 ? `${name} (${restarted.name})` : name
     context.group(`restart ${namespace} ${effect.reason} ${effect.detail}`, name, (pods) => ({
       tone: 'warn',

@@ -1,7 +1,6 @@
 // The sentences of the captions about Deployments, StatefulSets and DaemonSets.
 import { capitalize, formatCount, formatList } from '../../lab/explanations/words'
 import { itsPods } from './narrator'
-import { cantStartText, runsBadlyText, type Trouble } from './pod-trouble'
 import type { WorkloadProgress } from './workload-progress'
 
 /**
@@ -129,36 +128,15 @@ interface TroubleScope {
   readonly serving: number | undefined
 }
 
-/**
- * Describes a workload's problem and its consequence. For a stuck update the text adds that the old
- * pods keep serving, which is an important part of the lesson.
- */
-export function troubleText(
-  trouble: Trouble,
-  { progress, affected, serving }: TroubleScope,
-): string {
-  const { name, desired } = progress
-  const some = `${formatCount(affected, 'pod')} of ${name}`
-  const stuck =
-    serving === undefined ? undefined : `the update of ${name} is stuck.${servingText(serving)}`
-  switch (trouble.kind) {
-    case 'image':
-    case 'pull':
-    case 'config':
-    case 'program':
-      return cantStartText(trouble, stuck ?? `${affected >= desired ? name : some} can't start.`)
-    case 'pending': {
-      const pods = desired === 1 && !stuck ? `The pod of ${name}` : some
-      return `${pods} ${affected === 1 ? 'is' : 'are'} Pending because ${trouble.cause}.`
-    }
-    default: {
-      if (!stuck) return runsBadlyText(affected >= desired ? name : `A pod of ${name}`, trouble)
-      return `The new version of ${name} ${trouble.cause}, so ${stuck} ${trouble.fix ?? ''}`.trim()
-    }
-  }
-}
-
-function servingText(count: number): string {
-  if (count === 0) return ''
-  return count === 1 ? ' 1 old pod keeps serving.' : ` ${count} old pods keep serving.`
+/** Returns a clause about what has a workload's problem. In a stuck update, old pods keep serving. */
+export function troubleLead({
+  progress: { name, desired },
+  affected,
+  serving,
+}: TroubleScope): string {
+  if (serving === 0) return `The update of ${name} is stuck`
+  if (serving)
+    return `The update of ${name} is stuck, and ${formatCount(serving, 'old pod')} ${serving === 1 ? 'keeps' : 'keep'} serving`
+  if (affected >= desired) return `${name} isn't ready`
+  return `${formatCount(affected, 'pod')} of ${name} ${affected === 1 ? "isn't" : "aren't"} ready`
 }

@@ -23,7 +23,7 @@ import {
   unknownActor,
 } from './narrator'
 import { idOf } from './object-index'
-import { type Trouble, troubleOf, troubleReasons, watchReadiness } from './pod-trouble'
+import { type Trouble, troubleOf, troubleReasons, troubleText, watchReadiness } from './pod-trouble'
 import {
   isWorkloadKind,
   type Workload,
@@ -35,7 +35,7 @@ import {
   doneText,
   isRollout,
   rolloutText,
-  troubleText,
+  troubleLead,
   type WorkloadCause,
 } from './workload-text'
 
@@ -209,11 +209,13 @@ export class WorkloadNarrator implements Narrator {
     const report = episode.reports.get(kind)
     context.captions.revise(report?.caption, { ahead })
     // A crash's reason can change, as when a corrected file has a second mistake.
-    if (report && (affected < report.peak || (affected === report.peak && !trouble.fix))) return
+    const mayDiffer = trouble.cause.type === 'crashesBecause'
+    if (report && (affected < report.peak || (affected === report.peak && !mayDiffer))) return
     const serving = isRollout(episode.cause)
       ? this.#splitPods(workload).old.filter(isReady).length
       : undefined
-    const text = troubleText(trouble, { progress: workloadProgress(workload), affected, serving })
+    const lead = troubleLead({ progress: workloadProgress(workload), affected, serving })
+    const text = troubleText(lead, trouble)
     const draft = {
       tone: 'bad',
       reason: troubleReasons[kind],

@@ -64,7 +64,8 @@ function kubeletEnd({ status }: Pod): Happening<'ended'> {
   }
   if (phase === 'Succeeded') return ended('succeeded')
   const exit = containerStatuses.find(({ state }) => state?.terminated?.exitCode)?.state?.terminated
-  return ended('failed', reason ?? exit?.reason ?? 'Error')
+  const how = exit?.reason === 'Error' ? `exit code ${exit.exitCode}` : exit?.reason
+  return ended('failed', reason ?? how ?? 'Error')
 }
 
 function taintEnd(pod: Pod, node: Node | undefined): Happening<'ended'> {

@@ -68,7 +68,7 @@ it("names the field manager of a second resize, and never takes a write for the 
 
 it.each([
   [podWith({ state: { waiting: { reason: 'ImagePullBackOff' } } }), "shop:1 can't be pulled"],
-  [crashing({ exitCode: 137, reason: 'OOMKilled' }), 'web runs out of memory'],
+  [crashing({ exitCode: 137, reason: 'OOMKilled' }), 'Container main runs out of memory'],
 ])('claims no more than the status shows, case %#', (pod, text) => {
   const { watch, texts } = attach(web, set)
   watch(pod)
@@ -85,7 +85,7 @@ it("reports a new pod's problem that arrives before the Deployment's status", ()
   })
   const { watch, texts } = attach(web, set)
   watch(updated(1), crashing({ exitCode: 1 }), updated(2))
-  expect(texts()[1]).toContain('The new version of web keeps crashing')
+  expect(texts()[1]).toContain('The update of web is stuck. Container main keeps ending')
 })
 
 it('takes a failed liveness probe from its Event', () => {
@@ -94,7 +94,7 @@ it('takes a failed liveness probe from its Event', () => {
   const message = 'Container main failed liveness probe, will be restarted'
   watch(eventOf(pod, 90, { reason: 'Killing', message }))
   watch(crashing({ exitCode: 137, startedAt: stamp(60) }))
-  expect(texts()).toEqual([expect.stringContaining('web keeps failing its liveness probe')])
+  expect(texts()).toEqual([expect.stringContaining('Container main fails its liveness probe')])
 })
 
 it('reports a change of leader, but no renewal of its Lease', () => {

@@ -10,6 +10,7 @@ import { CauseRecord, type CauseStep, type StepId } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import { BarePodNarrator } from '../captions/bare-pods'
 import type { CaptionList } from '../captions/caption-list'
+import type { ProbeFailure } from '../captions/context'
 import { JobNarrator } from '../captions/jobs'
 import { LeaderNarrator, leaderRoles } from '../captions/leaders'
 import { LostPodNarrator } from '../captions/lost-pods'
@@ -174,7 +175,8 @@ export class ObservedNarration {
       (reason === 'Killing' && /failed (liveness|startup) probe/.exec(message)) || []
     const key = `${involvedObject.namespace}/${involvedObject.name}`
     if (!probe || context.index.pods.get(key)?.metadata.uid !== involvedObject.uid) return
-    context.failedProbes.set(key, { probe, time: context.timeOf(lastTimestamp) ?? context.now })
+    const failure = { probe, detail: '' } as ProbeFailure
+    context.failedProbes.set(key, { failure, time: context.timeOf(lastTimestamp) ?? context.now })
   }
 }
 

@@ -50,13 +50,13 @@ it('steps through the captions of a crash loop, and jumps to the next restart', 
   await page.apply(crashingPod)
   expect(page.text('notice')).toContain('pod/crash created')
   const caption = () => page.texts('caption').join()
-  for (let n = 0; n < CAPTIONS_MAX && !caption().includes('keeps crashing'); n += 1) {
+  for (let n = 0; n < CAPTIONS_MAX && !caption().includes('keeps ending'); n += 1) {
     const before = page.time
     await page.click('next-step')
     expect(page.time).toBeGreaterThan(before)
     expect(speed()).toBe('0')
   }
-  expect(caption()).toMatch(/keeps crashing.*The next try is in \d+ s\./)
+  expect(caption()).toMatch(/keeps ending.*The next try is in \d+ s\./)
   expect(page.get('pod').dataset.state).toBe('backing-off')
   expect(page.select('.pod-restarts').title).toMatch(/\d restarts?/)
   const before = page.time
