@@ -43,12 +43,12 @@ export interface Decision {
 /** The rule that a component followed, in its own words. */
 export interface Rule {
   /** What the rule governs. */
-  readonly topic: 'start' | 'replacement' | 'update' | 'placement' | 'cleanup'
+  readonly topic: 'start' | 'replacement' | 'update' | 'placement' | 'cleanup' | 'admission'
   /** Continues a sentence about the pods: `one at a time`. */
   readonly how?: string | undefined
   /** A sentence with the settings that apply: `maxSurge is 1, and maxUnavailable is 0.` */
   readonly text: string
-  /** The name of the workload that has these settings. Undefined for the scheduler's rules. */
+  /** The name of the workload that has these settings. Undefined for a rule of the scheduler or of admission. */
   readonly workload?: string
 }
 

@@ -75,6 +75,7 @@ function roomOf(waking: CauseStep, pod: Pod): readonly [Reasons['placed'], strin
       ? undefined
       : ['podEnded', workloadOf(before as Pod).name]
   }
+  if (kind === 'PersistentVolumeClaim' && after) return ['claimChanged', name]
   if (kind !== 'Node' || !after) return undefined
   const [old, node] = [before, after] as [Node | undefined, Node]
   const lifted = old?.spec.taints?.find(

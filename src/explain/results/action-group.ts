@@ -2,6 +2,7 @@
 import type { Pod } from '../../api/generated/core-v1'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
+import { writeOf } from '../../client/causes'
 import { appAlarms, isAlarm, machineOf, originOf } from '../../lab/diagnosis/alarms'
 import { type Diagnosis, type Entry, entryOf, objectId } from '../../lab/diagnosis/diagnosis'
 import type { Effect } from '../../lab/explanations/effect'
@@ -14,6 +15,7 @@ import type { Visit } from '../captions/cluster-facts'
 import type { ObjectStore } from '../diagnosis/object-store'
 import { EffectList } from '../effects/effect-list'
 import { typeOf } from '../references/object-type'
+import { mutationText } from '../stories/admission-items'
 import { type Change, entryId, isAddOn, mergeChanges, type Verb } from './changes'
 import { Incident, isHarm } from './incident'
 import type { Outcome } from './outcome'
@@ -127,10 +129,16 @@ export class ActionGroup {
   }
 
   /** Notes what a component decided. Once settled, it follows only the workloads that it wrote. */
-  addDecision({ decision, verb, object }: CauseStep): void {
+  addDecision(step: CauseStep): void {
+    const { decision, verb, object } = step
     if (verb === 'schedule' && object && this.changes.has(objectId(object))) this.scheduledCount++
+    if (isSystemNamespace(object?.namespace)) return
+    if (verb === 'create' && this.isOpen && !this.#rules.has('admission')) {
+      const text = mutationText(writeOf(step)?.trace?.admission ?? [])
+      if (text) this.#rules.set('admission', { topic: 'admission', text })
+    }
     const rule = decision?.rule
-    if (!rule || isSystemNamespace(object?.namespace)) return
+    if (!rule) return
     const isOwn = ({ object }: Change) => object.metadata.name === rule.workload
     if (rule.topic === 'cleanup' ? [...this.changes.values()].some(isOwn) : this.isOpen)
       this.#rules.set(`${rule.topic} ${rule.workload}`, rule)

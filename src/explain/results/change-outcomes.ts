@@ -3,18 +3,20 @@
 
 import type { Deployment, StatefulSet } from '../../api/generated/apps-v1'
 import type { Job } from '../../api/generated/batch-v1'
-import type { Node, Pod } from '../../api/generated/core-v1'
-import { hasCondition } from '../../api/machinery/conditions'
+import type { Namespace, Node, Pod } from '../../api/generated/core-v1'
+import { findCondition, hasCondition } from '../../api/machinery/conditions'
 import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { parseTime } from '../../api/machinery/time'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
 import { writeOf } from '../../client/causes'
+import { isAlarm } from '../../lab/diagnosis/alarms'
 import { wordsOf } from '../../lab/diagnosis/causes'
 import { type Diagnosis, entryOf, machineId } from '../../lab/diagnosis/diagnosis'
 import { longText } from '../../lab/diagnosis/text'
 import { namedWaitMin } from '../../lab/explanations/result'
 import { formatCount, pluralize } from '../../lab/explanations/words'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
+import type { Rule } from '../../sim/causes'
 import { seconds } from '../../sim/time'
 import { autoscalingText } from '../captions/autoscalers'
 import { namesOrCount } from '../captions/narrator'
@@ -22,6 +24,8 @@ import { type Workload, workloadProgress } from '../captions/workload-progress'
 import { updatedText } from '../captions/workload-text'
 import type { Facts } from '../diagnosis/facts'
 import { typeOf } from '../references/object-type'
+import { changedPaths } from '../stories/field-changes'
+import { formatFields } from '../stories/write-clauses'
 import type { ActionGroup } from './action-group'
 import { type Change, entryId, replicasOf, type Verb } from './changes'
 import { deletedTitles, titleOf, titles } from './inputs-text'
@@ -76,13 +80,25 @@ function completionOf(object: KubeObject): string | null | undefined {
   return phase === 'Succeeded' ? containerStatuses?.[0]?.state?.terminated?.finishedAt : undefined
 }
 
+/** Names the action's workloads that work, beside those that don't. Undefined unless it has both. */
+export function contrastText(group: ActionGroup, diagnosis: Diagnosis): string | undefined {
+  const all = group.changesBy('created', 'updated')
+  const entryFor = (one: Change) => entryOf(diagnosis, idOf(one))
+  if (!all.map(entryFor).some((one) => one?.counts && isAlarm(one))) return undefined
+  const done = all.filter(({ object }) => completionOf(object))
+  if (done[0])
+    return `Nothing restarts ${titles(done)}, which ${pluralize(done.length, 'has')} succeeded.`
+  const ready = all.filter((one) => entryFor(one)?.state === 'ok' && entryFor(one)?.counts?.ready)
+  return ready[0] && `${titles(ready)} ${pluralize(ready.length, 'is')} ready.`
+}
+
 function creationOutcome(
   group: ActionGroup,
   created: readonly Change[],
   { diagnosis, facts }: { readonly diagnosis: Diagnosis; readonly facts: Facts },
 ): Outcome {
   const entries = created.map((one) => entryOf(diagnosis, idOf(one))!)
-  const [{ object }] = created as [Change]
+  const [{ object, step }] = created as [Change]
   // A finished Job has no share in the ready pods.
   const running = created.filter((_, at) => entries[at]?.counts?.ready)
   const named = running[0] ? running : created
@@ -131,10 +147,13 @@ function creationOutcome(
     : `${subject} ${has} ${formatCount(pods, 'pod')} ready.`
   const tries = job && triesText({ job: object as Job, retryAt: undefined }, facts.now)
   if (tries) return { type: 'cause', headline: tries, counts: [job], details: [], tone: 'warn' }
+  const owner = step.actor === 'user' ? undefined : controllerOf(object)
+  const creator =
+    owner && `The operator of ${owner.kind} ${owner.name} created ${titles(created.slice(0, 1))}.`
   return {
     type: 'running',
     ...timed('Running', group),
-    lead: rule && !job && pods > 1 ? [ready, rule.text] : undefined,
+    lead: creator ? [creator, ready] : rule && !job && pods > 1 ? [ready, rule.text] : undefined,
     counts: [job || ready],
     details: remarks,
     tone: 'good',
@@ -187,7 +206,10 @@ function rolloutOutcome(group: ActionGroup, rollouts: readonly Change[]): Outcom
     details: [],
     counts: details.some(Boolean) ? details : [`${names} run their latest templates.`],
     tone: 'good',
-    lead: isRepair ? [`${names} ${all[1] ? 'work' : 'works'} now.`] : updateLead(group, rollouts),
+    lead: isRepair
+      ? [`${names} ${all[1] ? 'work' : 'works'} now.`, templateEdit(rollouts)]
+      : (updateLead(group, rollouts) ??
+        (details[0] ? [details[0], templateEdit(rollouts)] : undefined)),
   }
 }
 
@@ -198,16 +220,33 @@ function updateLead(group: ActionGroup, rollouts: readonly Change[]): Statements
   const [rule, other] = rules
   if (!rule || rules.length < all.length || all.some((one) => one.updated < one.desired))
     return undefined
-  if (other) {
-    const clauses = rules.map(({ workload, how }) => how && `${workload} ${how}`)
-    return clauses.every(Boolean) && all.length === 2
-      ? [`The pods were replaced: those of ${clauses.join(', and those of ')}.`]
-      : undefined
-  }
+  if (other) return comparedRules(rules)
   const [replaced] = group.effects.of('ended', 'template')
   if (!replaced || replaced.count <= 1) return undefined
   const how = rule.how ? `, ${rule.how}` : ''
   return [`${replaced.count} pods of ${rule.workload} were replaced${how}.`, rule.text]
+}
+
+/** Undefined unless two workloads have replaced their pods in different ways. */
+export function comparedRules(rules: readonly Rule[]): Statements | undefined {
+  const [a, b, third] = rules
+  if (!a?.how || !b?.how || a.how === b.how || third) return undefined
+  return [
+    `The pods were replaced: those of ${a.workload} ${a.how}, and those of ${b.workload} ${b.how}.`,
+  ]
+}
+
+/** Undefined unless the action has changed more than the image in one workload's template. */
+function templateEdit([change, other]: readonly Change[]): string | undefined {
+  const [old, present] = [change?.before, change?.written].map(
+    (one) => (one as Workload).spec.template,
+  )
+  const paths = changedPaths(old as KubeObject, present as KubeObject)
+  const fields = [
+    ...new Set(paths.map((path) => path.replace(/^spec\.(containers\[.*?\]\.)?/, ''))),
+  ]
+  if (other || fields.every((field) => field === 'image')) return undefined
+  return `The change was in the ${pluralize(fields.length, 'field')} ${formatFields(fields)}.`
 }
 
 function scalingOutcome(
@@ -241,10 +280,8 @@ function scalingOutcome(
 function drainOutcome(group: ActionGroup, diagnosis: Diagnosis, facts: Facts): Outcome | undefined {
   const { objects, now } = facts
   const nodeOf = ({ object }: Change) => (object as Pod).spec?.nodeName
-  const node =
-    group.changesBy('cordoned').at(-1)?.object.metadata.name ??
-    group.changesBy('evicted').map(nodeOf).at(-1) ??
-    ''
+  const cordoned = group.changesBy('cordoned').map(({ object }) => object.metadata.name)
+  const node = cordoned.at(-1) ?? group.changesBy('evicted').map(nodeOf).at(-1) ?? ''
   if (!objects.get<Node>('Node', node)?.spec?.unschedulable) return undefined
   const evicted = group.changesBy('evicted', 'deleted').filter((one) => nodeOf(one) === node)
   const left = objects
@@ -287,11 +324,14 @@ function drainOutcome(group: ActionGroup, diagnosis: Diagnosis, facts: Facts): O
   const isRetried = last.step.time - evicted[0].step.time > evictionRetryTime / 2
   const rest =
     isRetried || !own.includes(last) ? clusterWait('stopping', 'for the evictions') : containerStop
+  const other = cordoned.find(
+    (name) => !group.changesBy('evicted', 'deleted').map(nodeOf).includes(name),
+  )
   const verb = `Drained ${node}`
   return {
     type: 'drained',
     ...(wasBlocked ? { headline: `${verb}.` } : timed(verb, { from: group.from, to: end, rest })),
-    lead: [`${node} is drained.`, lost],
+    lead: [`${node} is drained.`, lost, other && `${other} is only cordoned, so its pods stay.`],
     details: [lost, rule],
     tone: 'good',
   }
@@ -321,7 +361,12 @@ function deletionOutcome(group: ActionGroup, { objects, now }: Facts): Outcome |
   )
   if (held) {
     const { name, finalizers: [finalizer] = [] } = held.object.metadata
-    const details = [finalizer && wordsOf({ type: 'held', name, finalizer })[1]]
+    const inner = findCondition(held.object as Namespace, 'NamespaceFinalizersRemaining')?.message
+    const [, left] = /remaining: (\S+)/.exec(inner ?? '') ?? []
+    const details = [
+      finalizer && wordsOf({ type: 'held', name, finalizer })[1],
+      left && `An object in it still has the finalizer ${left}.`,
+    ]
     const isPending = held.object.kind === 'Namespace' && now < held.step.time + namespaceDelay
     return {
       type: 'cause',
@@ -336,6 +381,9 @@ function deletionOutcome(group: ActionGroup, { objects, now }: Facts): Outcome |
   const isBare = ({ object }: Change) => typeOf(object) === 'Pod' && !controllerOf(object)
   const details = [
     length > 0 && `${formatCount(length, 'pod')} ${pluralize(length, 'is')} still stopping.`,
+    deleted.some(
+      ({ before }) => before?.metadata.deletionTimestamp && before.metadata.finalizers?.[0],
+    ) && 'Only its finalizer had kept it.',
     deleted.every(isBare) && 'Nothing replaces a pod without a controller.',
     deleted.some(
       ({ object }) =>
@@ -345,7 +393,7 @@ function deletionOutcome(group: ActionGroup, { objects, now }: Facts): Outcome |
     ) && 'An owner created its deleted object again.',
     deleted.some((one) => keepsClaims(one, objects)) && claimsStay,
   ]
-  const last = deleted.findLast(isBare)
+  const [last] = deleted.filter(isBare).toSorted((a, b) => b.writtenAt - a.writtenAt)
   const isSlow = last?.isGone && last.writtenAt - group.from >= namedWaitMin
   const verb = `Deleted ${deletedTitles(deleted)}`
   const opening = isSlow

@@ -4,6 +4,7 @@ import { durationText, formatCount, formatList, pluralize } from '../../lab/expl
 import { minutes } from '../../sim/time'
 import { effectText } from '../effects/effect-text'
 import type { ActionGroup } from './action-group'
+import { comparedRules } from './change-outcomes'
 import { inputsText } from './inputs-text'
 import type { Outcome, Statements, Summary } from './outcome'
 
@@ -19,6 +20,8 @@ export interface Accounts {
   /** Undefined while the action is held up. */
   readonly outcome: Outcome | undefined
   readonly effects: Statements
+  /** Undefined unless some of the action's workloads work, and others don't. */
+  readonly contrast: string | undefined
   readonly warnings: Statements
   readonly longWaits: Statements
   readonly requests: Statements
@@ -29,18 +32,21 @@ const sentencesIn = (statements: Statements) => [
 ]
 
 export function leadOf(group: ActionGroup, accounts: Accounts): Lead {
-  const { summary, outcome, effects, warnings, longWaits, requests } = accounts
+  const { summary, outcome, effects, contrast, warnings, longWaits, requests } = accounts
   const { counts = [], notes = [], details } = summary
   const [text = '', ...reasons] = sentencesIn(pointOf(group, accounts))
   const { from = 0, to = 0 } = outcome?.period ?? {}
   const isInput = text === inputsText(group)
-  const rules = [group.ruleOn('replacement')?.text, group.ruleOn('placement')?.text]
   const detail = sentencesIn([
     ...warnings,
+    contrast,
+    group.ruleOn('admission')?.text,
     ...notes,
     ...(outcome?.type === 'scaled' && to - from >= mainWaitMin ? longWaits : []),
     ...reasons,
-    ...(outcome ? [...longWaits, ...rules] : [isInput && group.ruleOn('update')?.text]),
+    ...(outcome
+      ? [...longWaits, group.ruleOn('placement')?.text]
+      : [isInput && group.ruleOn('update')?.text]),
     // A line of progress ends with what it waits for.
     ...counts.map((one) => one && sentencesOf(one).at(-1)),
     ...(outcome?.type === 'healed' ? requests : []),
@@ -48,17 +54,19 @@ export function leadOf(group: ActionGroup, accounts: Accounts): Lead {
     ...details,
     outcome?.noEffect?.replace(/^No[^.]* was (affected|restarted)\. (?=.)/, ''),
     ...requests,
+    outcome && text === effects[0] && group.ruleOn('replacement')?.text,
   ]).find((one) => one !== text)
   const fits = detail && `${text} ${detail}`.split(' ').length <= wordsMax
   return { text, detail: fits ? detail : '' }
 }
 
 /** Returns the headline, and the statements that give its reason. */
-function pointOf(group: ActionGroup, { summary, outcome, effects }: Accounts): Statements {
+function pointOf(group: ActionGroup, accounts: Accounts): Statements {
+  const { summary, outcome, effects, contrast } = accounts
   const { headline, lead, counts = [], notes = [], details } = summary
   const own = (outcome && replacementLead(group, outcome)) ?? lead
   if (own) return own
-  if (!outcome) return [(headline === inputsText(group) && effects[0]) || headline]
+  if (!outcome) return [(headline === inputsText(group) && (effects[0] || contrast)) || headline]
   if (outcome.type === 'deleted') return [headline]
   // A duration, or a list of the inputs, is no point. What followed is, or why nothing did.
   const candidates = outcome.period ? [...counts, ...notes, ...details] : notes
@@ -76,7 +84,9 @@ function replacementLead(group: ActionGroup, { type, period }: Outcome): Stateme
     const which = lost.count === 1 ? 'lost pod was' : `${formatCount(lost.count, 'lost pod')} were`
     return [`The ${which} replaced after ${durationText(period.to - period.from)}.`]
   }
-  const rule = group.ruleOn('replacement')
+  const rules = added.workloads.flatMap(({ name }) => group.ruleOn('replacement', name) ?? [])
+  const [rule, other] = rules
+  if (other) return comparedRules(rules)
   if (!rule || controller !== 'StatefulSet' || pods.length > namedPodsMax) return undefined
   const names = formatList(pods.toSorted())
   return [`${names} ${pluralize(pods.length, 'is')} back, ${rule.how}.`, rule.text]

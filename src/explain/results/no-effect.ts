@@ -9,7 +9,7 @@ import { findCondition } from '../../api/machinery/conditions'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { selectorMatches } from '../../api/machinery/selectors'
 import { toleratedSeconds } from '../../api/machinery/toleration'
-import { type KubeObject, keyOf } from '../../api/object'
+import { keyOf } from '../../api/object'
 import { durationText, formatList } from '../../lab/explanations/words'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { seconds } from '../../sim/time'
@@ -23,7 +23,7 @@ import { podSpecReferences } from '../references/pod-spec-references'
 import type { ActionGroup } from './action-group'
 import type { Change } from './changes'
 import { taintsOnlyIn } from './inputs-text'
-import { podsByWorkload } from './routes'
+import { externalAddressOf, podsByWorkload } from './routes'
 
 const noPod = 'No pod was affected.'
 /** For a change that can matter to a running pod. */
@@ -76,19 +76,13 @@ const networkPolicy: Rule = ({ object, isGone }, { objects, machinery }) => {
   return `It selects ${podsByWorkload(pods)}, whose ${directions} is limited to what a policy allows.${lacksDns ? ' None allows DNS, so name lookups fail.' : ''}`
 }
 
-function externalAddressOf(object: KubeObject | undefined): string | undefined {
-  const [first] = (object as Service | undefined)?.status?.loadBalancer?.ingress ?? []
-  return first?.ip ?? first?.hostname
-}
-
 const service: Rule = ({ before, object, isGone }) => {
   if (isGone) return `${noPod} A Service only leads to its pods, and doesn't own them.`
   const [old, { spec }] = [(before as Service | undefined)?.spec, object as Service]
   const isNew = (field: keyof typeof spec, value: string) =>
     spec[field] === value && old?.[field] !== value
-  const [oldAddress, address] = [before, object].map(externalAddressOf)
-  if (before && address !== oldAddress)
-    return address ? `It got the external address ${address}.` : 'It lost its external address.'
+  if (externalAddressOf(before) && !externalAddressOf(object))
+    return 'It lost its external address.'
   if (isNew('sessionAffinity', 'ClientIP'))
     return 'Each node now keeps sending a client to the same pod.'
   if (isNew('type', 'NodePort'))

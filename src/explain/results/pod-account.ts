@@ -74,7 +74,10 @@ function isImplied(
   // A new pod often waits for a moment, as for its volume.
   if (type === 'placed') {
     const added = effects.of('added').flatMap((one) => one.pods)
-    return /^(other|podEnded|labelled)$/.test(reason) && pods.every((one) => added.includes(one))
+    return (
+      /^(other|claimChanged|podEnded|labelled)$/.test(reason) &&
+      pods.every((one) => added.includes(one))
+    )
   }
   const isTry = type === 'added' || (type === 'ended' && /^(succeeded|failed)$/.test(reason))
   // A CronJob's pods belong to Jobs that have no entries.

@@ -13,6 +13,7 @@ import {
 import type { Micros } from '../../sim/time'
 import type { Facts } from '../diagnosis/facts'
 import { type ActionGroup, isRelieved } from './action-group'
+import { contrastText } from './change-outcomes'
 import { inputsText } from './inputs-text'
 import { type InterimNotes, interimOf } from './interim'
 import { leadOf } from './lead'
@@ -57,11 +58,14 @@ export function reportOf(group: ActionGroup, present: Present): Omit<ActionRepor
   const failing =
     requests.failing?.recentText(!isExplained && outcome?.type !== 'cause') ?? rejection
   const warningTexts = warnings.map((entry) => longText(entry, now))
+  const contrast = contrastText(group, diagnosis)
   const statements = [
     headline,
     ...counts,
     ...pods.statements,
     ...warningTexts,
+    contrast,
+    group.ruleOn('admission')?.text,
     isExplained && sentencesOf(failing ?? '')[0],
     requests.failures,
     ...notes,
@@ -78,6 +82,7 @@ export function reportOf(group: ActionGroup, present: Present): Omit<ActionRepor
     summary: { ...summary, headline: headline || first.text },
     outcome: outcome && isOpen ? { ...outcome, noEffect: undefined } : outcome,
     effects: pods.statements,
+    contrast,
     warnings: warningTexts,
     longWaits: [longWaitsText(spent)],
     requests: [requests.failures, !rejection && requests.aside],

@@ -3,6 +3,7 @@ import type { Pod, Service } from '../../api/generated/core-v1'
 import type { Ingress } from '../../api/generated/networking-v1'
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { selectorTerms, serviceSelects } from '../../api/machinery/service-selector'
+import type { KubeObject } from '../../api/object'
 import { type Diagnosis, entryOf, objectId } from '../../lab/diagnosis/diagnosis'
 import type { Effect } from '../../lab/explanations/effect'
 import { formatList, pluralize } from '../../lab/explanations/words'
@@ -40,9 +41,17 @@ export function podsByWorkload(pods: readonly Pod[]): string {
   )
 }
 
-/** Says where the Ingresses lead that the action has written, if their controller serves them. */
+export function externalAddressOf(object: KubeObject | undefined): string | undefined {
+  const [first] = (object as Service | undefined)?.status?.loadBalancer?.ingress ?? []
+  return first?.ip ?? first?.hostname
+}
+
+/** Says how clients reach the Services and the Ingresses that the action has written. */
 export function pathTexts({ changes }: ActionGroup, diagnosis: Diagnosis): readonly string[] {
-  return [...changes].flatMap(([id, { object, isGone }]) => {
+  return [...changes].flatMap(([id, { before, object, isGone }]) => {
+    const address = object.kind === 'Service' && !isGone && externalAddressOf(object)
+    if (address && address !== externalAddressOf(before))
+      return `Service ${object.metadata.name} got the external address ${address}.`
     const entry = object.kind === 'Ingress' && !isGone ? entryOf(diagnosis, id) : undefined
     if (entry?.state !== 'ok' || entry.cause) return []
     const paths = ((object as Ingress).spec?.rules ?? []).flatMap(({ host = '', http }) =>

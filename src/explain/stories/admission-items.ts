@@ -52,6 +52,14 @@ export function admissionItems(entries: readonly AdmissionEntry[]): readonly str
   return items
 }
 
+/** Undefined unless a policy, a webhook or a LimitRange has changed a write. */
+export function mutationText(entries: readonly AdmissionEntry[]): string | undefined {
+  return entries
+    .filter(({ type, name, after }) => after && (type !== 'plugin' || name === 'LimitRanger'))
+    .map(effectOf)
+    .find(Boolean)
+}
+
 /** Returns a sentence for each policy and webhook that changed a write, warned, or failed. */
 export function extensionEffects(entries: readonly AdmissionEntry[]): readonly string[] {
   return entries.flatMap((entry) => (entry.type === 'plugin' ? [] : (effectOf(entry) ?? [])))

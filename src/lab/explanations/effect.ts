@@ -29,7 +29,7 @@ export interface Reasons {
     | 'nodeGone'
     | 'shutdown'
     | 'succeeded'
-    /** The pod's `status.reason`, or its container's. */
+    /** The pod's `status.reason`, or its container's reason or exit code. */
     | 'failed'
   restarted: /** The exit code. */
     | 'exit'
@@ -44,7 +44,7 @@ export interface Reasons {
   /** For `labels`, those that the pod has lost. */
   released: 'labels' | 'orphaned'
   adopted: 'labels'
-  /** A Pending pod got a node. The detail is the node or the workload that made room. */
+  /** A Pending pod got a node. The detail is the node, the claim or the workload that made room. */
   placed:
     | 'nodeAdded'
     | 'uncordoned'
@@ -52,6 +52,7 @@ export interface Reasons {
     | 'labelled'
     | 'podEnded'
     | 'podChanged'
+    | 'claimChanged'
     | 'other'
   /** A pod became a ready endpoint, or stopped being one. The detail is the Service's key. */
   joined: RouteReason
