@@ -82,6 +82,8 @@ export class ActionGroup {
   problems: readonly Entry[] = []
   /** Undefined while there is an obstacle, and from an input until the next assessment. */
   outcome: Outcome | undefined
+  /** Whether etcd's data was replaced, as by a snapshot. */
+  isRestored = false
   /** How many Jobs its CronJobs have started. */
   scheduledCount = 0
   /** The latest rule of each topic and workload that a component has followed. */

@@ -396,16 +396,12 @@ function deletionOutcome(group: ActionGroup, { objects, now }: Facts): Outcome |
   const [last] = deleted.filter(isBare).toSorted((a, b) => b.writtenAt - a.writtenAt)
   const isSlow = last?.isGone && last.writtenAt - group.from >= namedWaitMin
   const verb = `Deleted ${deletedTitles(deleted)}`
-  const opening = isSlow
-    ? timed(verb, { from: group.from, to: last.writtenAt })
-    : { headline: `${verb}.` }
-  return {
-    type: 'deleted',
-    ...opening,
-    lead: isSlow ? [opening.headline] : undefined,
-    details,
-    tone: 'plain',
-  }
+  const base = { type: 'deleted', details, tone: 'plain' } as const
+  if (!isSlow) return { ...base, headline: `${verb}.` }
+  const period = { from: group.from, to: last.writtenAt }
+  // The other objects may have gone at once.
+  const { headline } = timed(`Deleted ${titleOf(last)}`, period)
+  return { ...base, ...timed(verb, period), lead: [headline] }
 }
 
 /** For what works again, although the action didn't ask for other pods. Undefined if nothing does. */

@@ -64,6 +64,8 @@ export function leadOf(group: ActionGroup, accounts: Accounts): Lead {
 function pointOf(group: ActionGroup, accounts: Accounts): Statements {
   const { summary, outcome, effects, contrast } = accounts
   const { headline, lead, counts = [], notes = [], details } = summary
+  if (outcome && group.isRestored)
+    return ["etcd's data was replaced, so the cluster has the objects of that data.", effects[0]]
   const own = (outcome && replacementLead(group, outcome)) ?? lead
   if (own) return own
   if (!outcome) return [(headline === inputsText(group) && (effects[0] || contrast)) || headline]

@@ -88,7 +88,8 @@ function countText({ changes, incident }: ActionGroup, workloads: readonly Entry
   const { wanted = 0, ready = 0, old, reportedReady } = entry.counts ?? {}
   const name = entry.object?.name
   if (entry.wait?.type === 'schedule') return `CronJob ${name} waits for its schedule.`
-  const job = changes.get(entry.id)?.object
+  const { object: job, verb } = changes.get(entry.id) ?? {}
+  if (job?.kind === 'Pod' && verb === 'deleted') return `Pod ${name} is Terminating.`
   if (job?.kind === 'Job') return jobText(job as Job)
   if (entry.object?.kind.endsWith('Job')) return `${entry.object.kind} ${name} is starting a pod.`
   // Until its controller has seen the new template, the diagnosis counts no pod as old.
@@ -98,7 +99,7 @@ function countText({ changes, incident }: ActionGroup, workloads: readonly Entry
     const fresh = ready - old
     return `${name} is replacing its pods. ${fresh} of ${formatCount(wanted, 'new pod')} ${pluralize(wanted === 1 ? 1 : fresh, 'is')} ready.`
   }
-  if (wanted === 0 && changes.get(entry.id)?.verb === 'created') return `${name} has no pods yet.`
+  if (wanted === 0 && verb === 'created') return `${name} has no pods yet.`
   if (ready > wanted && !changes.has(entry.id)) return `${name} has more pods than it asks for.`
   if (ready > wanted || wanted === 0) return `${name} now asks for ${formatCount(wanted, 'pod')}.`
   const belief = reportedReady === undefined ? '' : `, and the API still reports ${reportedReady}`

@@ -71,6 +71,7 @@ export class Results {
   readonly #unclaimed: { readonly effect: Effect; readonly step: CauseStep }[] = []
   #state: State = { type: 'beforeInput' }
   #group: ActionGroup | undefined
+  #raftIndex = 0
   /** The latest action that has changed something. */
   #action: ActionId = 0
   /** The lab command that the cluster is performing. */
@@ -161,6 +162,10 @@ export class Results {
 
   #readWrite(step: CauseStep, write: Write): void {
     const object = (write.after ?? write.before) as KubeObject
+    // A restore changes objects without writes. It starts a new Raft log, so the index goes back.
+    const isRestored = write.commit.raftIndex < this.#raftIndex
+    if (isRestored && this.#group) this.#group.isRestored = true
+    this.#raftIndex = write.commit.raftIndex
     const isAutoscaling =
       step.actor === 'horizontal-pod-autoscaler' && write.subresource === 'scale'
     if (step.actor === 'user' || isAutoscaling) {

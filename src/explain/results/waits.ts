@@ -160,7 +160,7 @@ function timerWait(entry: Entry, facts: Facts): PhaseWait | undefined {
 
 export const containerStop = kubeletWait('stopping', 'for containers to exit')
 
-export const measurements = autoscalerWait('autoscaling', 'for measurements')
+export const measurements = autoscalerWait('autoscaling', 'for its periodic checks')
 
 function rescaleWait({ cause }: Entry, autoscaler: HorizontalPodAutoscaler | undefined): PhaseWait {
   if (cause?.type !== 'rescaling' || !autoscaler) return measurements
