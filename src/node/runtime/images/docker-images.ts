@@ -16,9 +16,10 @@ export class DockerImages {
   correctGuess(name: ImageName, found: ImageResolution): ImageResolution {
     if (!found.ok || isPublished(name, found)) return found
     const prefix = `${repositoryOf(name)}@`
-    if ([...this.pushed.keys()].some((id) => id.startsWith(prefix)))
-      return missingImage(name, 'tag')
-    return this.ownNames.has(fullImageName(name)) ? missingImage(name, 'repository') : found
+    const isPushed = [...this.pushed.keys()].some((id) => id.startsWith(prefix))
+    if (!isPushed && !this.ownNames.has(fullImageName(name))) return found
+    const { failure } = missingImage(name, isPushed ? 'tag' : 'repository')
+    return { ok: false, failure: isPushed ? failure : { ...failure, isGuess: true } }
   }
 }
 

@@ -2,6 +2,7 @@ import { isPrivateImage, type Login } from '../../../api/machinery/private-image
 import type { ProcessEnv } from '../../../sim/process'
 import { Future } from '../../../sim/task'
 import { type Micros, millis } from '../../../sim/time'
+import { guessedGap } from '../../../std/gap'
 import { isUserKnown } from '../../../userland/images/image'
 import type { ContainerConfig, CriResult, ImageStatus, SandboxConfig } from '../cri'
 import { imageLayers } from '../resources/container-disk'
@@ -132,9 +133,13 @@ export class ImageStore {
   ): Future<CriResult<ImageStatus>> {
     const result = new Future<CriResult<ImageStatus>>()
     const { parsed, reached, resolution } = this.resolve(name, contact, login)
-    const { clock, random } = this.#env
+    const { clock, random, causes, self } = this.#env
     const lookup = (reached?.delay ?? 0) + millis(random.between(49, 51))
     if (!resolution.ok) {
+      if (resolution.failure.isGuess) {
+        const notice = `You built ${name} without pushing it, so Kubarium guesses that no registry has it`
+        causes.gaps.add(guessedGap('image', name, notice), { machine: self.machine, image: name })
+      }
       this.#trackPull(result, { image: name, startedAt: clock.monotonic() })
       clock.after(
         lookup,

@@ -24,6 +24,8 @@ export interface PullFailure {
   readonly why: string
   /** The error response, as CRI-O and Docker print it. Undefined unless the registry is failing. */
   readonly response?: string
+  /** True if a registry would be taken to have the image, had the user not built it. */
+  readonly isGuess?: true
 }
 
 /** The result of connecting to a registry: Go's error, or else the registry's state. */
@@ -60,7 +62,10 @@ export function resolveImage(name: ImageName, userland: () => Userland): ImageRe
   return missingImage(name, found.missing)
 }
 
-export function missingImage(name: ImageName, missing: 'repository' | 'tag'): ImageResolution {
+export function missingImage(
+  name: ImageName,
+  missing: 'repository' | 'tag',
+): Extract<ImageResolution, { ok: false }> {
   // Docker Hub returns the same error for a private repository as for one that doesn't exist.
   if (missing === 'repository' && name.host === 'docker.io')
     return { ok: false, failure: { kind: 'denied', why: denied } }
