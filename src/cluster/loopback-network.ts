@@ -9,10 +9,12 @@ import { dispatchPayload } from '../node/runtime/network/dispatch'
 import type { ProcessEnv } from '../sim/process'
 import { Future } from '../sim/task'
 import type { Micros } from '../sim/time'
+import { type HostServer, hostServerName } from '../userland/net/host-server'
 import type {
   HttpRequest,
   HttpResponse,
   NetworkResult,
+  PortService,
   Socket,
   Transport,
 } from '../userland/net/network'
@@ -93,9 +95,26 @@ export class LoopbackNetwork extends ContainerNetwork {
     return result
   }
 
+  /** Other machines reach an HTTP server too, unless it is bound to the loopback address. */
+  override listen(port: number, pid: number, service: PortService): boolean {
+    const { host } = this.#env
+    const isPublic = service.http && !service.isLoopbackOnly
+    if (isPublic && host.find(hostServerName(port))) return false
+    if (!super.listen(port, pid, service)) return false
+    const server: HostServer = {
+      handle: (http, from) => {
+        const open = this.#options.sockets.service(port, 'tcp', this.#options.sandboxId)
+        return (open && dispatchPayload(open, { http }, from)) || { status: 0, body: '' }
+      },
+    }
+    if (isPublic) host.provide(hostServerName(port), server)
+    return true
+  }
+
   /** Also resets the local connections to the port. */
   override close(port: number, protocol?: Transport): void {
     super.close(port, protocol)
+    this.#env.host.withdraw(hostServerName(port))
     for (const [result, pendingPort] of this.#pendingRequests) {
       if (pendingPort === port) result.resolve({ ok: false, fault: 'reset' })
     }

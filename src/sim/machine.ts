@@ -327,6 +327,12 @@ class Host implements MachineHost {
     this.#machine.processVersion++
   }
 
+  withdraw(name: string): void {
+    if (this.#services.get(name)?.owner !== this.#caller) return
+    this.#services.delete(name)
+    this.#machine.processVersion++
+  }
+
   find<T extends object>(name: string): T | undefined {
     return this.#machine.find(name)
   }

@@ -165,6 +165,8 @@ export interface MachineHost {
    * removed when this process exits.
    */
   provide(name: string, service: object): void
+  /** Removes a service, if this process provides it. */
+  withdraw(name: string): void
   find<T extends object>(name: string): T | undefined
   /**
    * The state of the machine's Linux kernel, such as packet rules and mounts. It outlives

@@ -1,12 +1,15 @@
 // `kubectl port-forward`. Mirrors `PortForwardOptions.RunPortForward` in k8s.io/kubectl.
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { Status } from '../../../api/generated/meta-v1'
+import { withPort } from '../../../api/machinery/address-range'
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { Connection, ConnectionFrame } from '../../../client/connection'
 import { Channel, Future, type Task, wait } from '../../../sim/task'
 import type { Bytes } from '../../../std/bytes'
+import { ignoredGap } from '../../../std/gap'
 import { goQuote } from '../../../std/go-text'
+import { parseIpv4 } from '../../../std/ipv4'
 import {
   type HttpRequest,
   type HttpResponse,
@@ -35,6 +38,22 @@ type TunnelEvent = { readonly accepted: number } | { readonly error: string | un
 const minRandomPort = 30_000
 
 export const randomPort = (env: Environment): number => minRandomPort + env.random(10_000)
+
+/** Returns the addresses of `--address`, and whether only this computer can reach them. */
+export function* listenAddresses(call: Call, names: readonly string[]) {
+  const addresses = names.flatMap((name) => (name === 'localhost' ? ['127.0.0.1', '::1'] : name))
+  const invalid = addresses.find(
+    (address) => parseIpv4(address) === undefined && !address.includes(':'),
+  )
+  if (invalid !== undefined) throw new CliFailure(`${invalid} is not a valid IP`)
+  const others = addresses.filter((address) => !/^(127\.|::1$)/.test(address))
+  const single = others.find((address) => address !== '0.0.0.0' && address !== '::')
+  if (single) {
+    const notice = `Kubarium can't listen on ${single} alone, so it listens on every address`
+    yield* call.printError(call.env.recordGap(ignoredGap('option', '--address', notice)))
+  }
+  return { addresses, isLoopbackOnly: others.length === 0 }
+}
 
 export const portForward: Command = {
   ...interfaceOf('port-forward'),
@@ -104,11 +123,13 @@ function* serve(call: Call, pod: Pod, forwarded: readonly ForwardedPort[]): Task
   if (refusal !== undefined) {
     throw new CliFailure(`error upgrading connection: unable to upgrade connection: ${refusal}`)
   }
+  const { addresses, isLoopbackOnly } = yield* listenAddresses(call, call.flags.list('address'))
   let open = 0
   for (const { local, remote } of forwarded) {
     const port = local || randomPort(env)
     const isListening = env.listen(port, {
       name: 'kubectl',
+      isLoopbackOnly,
       http: (request) => {
         events.send({ accepted: port })
         return tunnel.send({ local: port, remote }, request)
@@ -117,10 +138,10 @@ function* serve(call: Call, pod: Pod, forwarded: readonly ForwardedPort[]): Task
     if (isListening) {
       open++
       env.onForward?.(pod, { local: port, remote })
-      yield* call.print(`Forwarding from 127.0.0.1:${port} -> ${remote}\n`)
-      yield* call.print(`Forwarding from [::1]:${port} -> ${remote}\n`)
+      for (const address of addresses)
+        yield* call.print(`Forwarding from ${withPort(address, port)} -> ${remote}\n`)
     } else {
-      const reason = `unable to create listener: Error listen tcp4 127.0.0.1:${port}: bind: address already in use`
+      const reason = `unable to create listener: Error listen tcp4 ${addresses[0]}:${port}: bind: address already in use`
       yield* call.printError(
         `Unable to listen on port ${port}: Listeners failed to create with the following errors: [${reason}]`,
       )

@@ -15,7 +15,7 @@ import { CliFailure } from '../../cobra/failure'
 import type { Command } from '../call'
 import type { Server } from '../environment'
 import { interfaceOf } from '../interface/interface'
-import { randomPort } from './port-forward'
+import { listenAddresses, randomPort } from './port-forward'
 
 const forbidden: HttpResponse = { status: 403, body: 'Forbidden\n' }
 
@@ -26,14 +26,16 @@ export const proxy: Command = {
     const port = flags.number('port') || randomPort(env)
     const accepts = flags.is('disable-filter') ? () => true : filterOf(flags)
     const { server } = call.client
+    const { addresses, isLoopbackOnly } = yield* listenAddresses(call, [flags.text('address')])
     const isListening = env.listen(port, {
       name: 'kubectl',
+      isLoopbackOnly,
       http: (request) => (accepts(request) ? forwardRequest(server, request, env) : forbidden),
     })
     if (!isListening) {
-      throw new CliFailure(`listen tcp 127.0.0.1:${port}: bind: address already in use`)
+      throw new CliFailure(`listen tcp ${addresses[0]}:${port}: bind: address already in use`)
     }
-    yield* call.print(`Starting to serve on 127.0.0.1:${port}\n`)
+    yield* call.print(`Starting to serve on ${isLoopbackOnly ? addresses[0] : '[::]'}:${port}\n`)
     yield* wait(new Future<void>())
   },
 }
