@@ -34,6 +34,11 @@ describe('the gaps of a line', () => {
     ['iptables -F 2>/dev/null', 'refused option iptables -F'],
     ['crictl runp pod.json', 'refused program crictl runp'],
     ['crictl ps -v', 'ignored option -v'],
+    ['kubeadm --v=5 version', 'ignored option --v'],
+    ['apt-cache --names-only policy kubeadm', 'ignored option --names-only'],
+    ['apt-mark -s showhold', 'ignored option -s'],
+    ['ipset list -s', 'ignored option -s'],
+    ['ip -j route', 'ignored option -j'],
     ['etcdctl user list', 'refused program etcdctl user'],
     ['systemctl edit kubelet', 'refused program systemctl edit'],
     ['kubeadm upgrade diff', 'refused program kubeadm upgrade diff'],
@@ -61,6 +66,12 @@ describe('the gaps of a line', () => {
     withSource(repository('1.36'), 'apt-get update; apt-get install -y kubeadm=1.35.0-1.1'),
   ])('has none for %s, which really fails', (line) => {
     expect(gapsOf(`ssh master-1 "${line}"`)).toEqual([])
+  })
+
+  it('has the guess that no registry has an image that was only built', () => {
+    type('echo FROM nginx | docker build -t ada/demo:1 -')
+    expect(gapsOf('kubectl run demo --image ada/demo:1')).toEqual(['guessed image ada/demo:1'])
+    type('kubectl delete pod demo')
   })
 
   it('has what a component ignores or refuses later', () => {

@@ -1,28 +1,61 @@
 // The notice that a program prints or logs for options that it accepts but doesn't simulate. An
 // option is a flag, an annotation, a directive or a field of a configuration file.
-import { type Gap, type GapKind, ignoredGap } from '../../std/gap'
+import { type Gap, type GapKind, ignoredGap, refusedGap } from '../../std/gap'
 
-/** The option table of a program. Each list has names that are separated by white space. */
-export interface OptionSupport {
+/**
+ * The options that a program accepts but doesn't read. Every kind of program marks them this way. Each
+ * list has names that are separated by white space. `name=a|b` exempts the values `a` and `b`, with
+ * which the real program behaves as Kubarium does.
+ */
+export interface UnreadOptions {
+  /** The options without which the result would be wrong. Using one is an error. */
+  readonly refused?: string
+  /** The other options that would change something. Using one prints a notice. */
+  readonly ignored?: string
+  /** The options whose real effect already holds here, such as `cp -f`. They get no notice. */
+  readonly redundant?: string
+}
+
+/** An option on a command line. */
+export interface GivenOption {
+  readonly name: string
+  /** The form that the command line used, with its dashes. */
+  readonly spelling: string
+  readonly value?: string | undefined
+}
+
+/** Returns the spellings of the given options that a list of `UnreadOptions` has. */
+export function listedOptions(given: readonly GivenOption[], list: string | undefined): string[] {
+  if (!list) return []
+  const entries = optionEntries(list)
+  return given
+    .filter(
+      ({ name, value }) => entries.has(name) && !entries.get(name)?.some((one) => one === value),
+    )
+    .map(({ spelling }) => spelling)
+}
+
+/** Returns the gap of the first refused option, or else of all ignored ones. Undefined without any. */
+export function unreadGap(given: readonly GivenOption[], unread: UnreadOptions): Gap | undefined {
+  const [refused] = listedOptions(given, unread.refused)
+  return refused
+    ? refusedGap('option', refused)
+    : ignoredOptions(listedOptions(given, unread.ignored))
+}
+
+/** The table of a program that ignores every option that isn't in it. */
+export interface OptionSupport extends Pick<UnreadOptions, 'redundant'> {
   /** The options that the program reads. `src/testing/rules/option-reads.ts` checks that it does. */
   readonly simulated: string
-  /** The options whose real effect already holds here, such as `--no-color`. They get no notice. */
-  readonly redundant?: string
 }
 
 /**
  * An option table that has every option of the real program in exactly one list.
  * `src/testing/rules/support-tables.test.ts` checks that, and generates the limits page's section.
  */
-export interface SupportTable extends Required<OptionSupport> {
-  /**
-   * The options that get a notice. `name=a|b` exempts the values `a` and `b`, with which the real
-   * program behaves as Kubarium does.
-   */
-  readonly unsimulated: string
-}
+export type SupportTable = Required<OptionSupport & Pick<UnreadOptions, 'ignored'>>
 
-/** Parses a list of a `SupportTable` into the exempt values of each name. */
+/** Parses a list of `UnreadOptions` into the exempt values of each name. */
 export function optionEntries(list: string): ReadonlyMap<string, readonly string[]> {
   return new Map(
     optionNames(list).map((entry) => {

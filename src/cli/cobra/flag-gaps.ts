@@ -1,33 +1,37 @@
-// The flags of a real program that the simulation ignores or refuses.
-import { ignoredOptions } from '../../api/machinery/not-simulated'
+// The flags of a cobra program that the simulation ignores or refuses.
+import {
+  type GivenOption,
+  optionNames,
+  type UnreadOptions,
+  unreadGap,
+} from '../../api/machinery/not-simulated'
 import { type Gap, refusedGap } from '../../std/gap'
 import { defineFlags, type Flag, type Flags } from '../../std/pflag/flags'
 import type { FlagError } from '../../std/pflag/parse'
 
-/** A flag is `refused` if the command's result would be wrong without it. */
-export type FlagHandling = 'ignored' | 'refused'
-
-export const withHandling = (handling: FlagHandling, flags: readonly Flag[]): Flag[] =>
-  flags.map((flag) => ({ ...flag, handling }))
-
-/** Like `defineFlags`, for flags that only print a notice. */
-export const ignoredFlags: typeof defineFlags = (lists) =>
-  withHandling('ignored', defineFlags(lists))
-
-/** Returns the gap of the first refused flag, or else of all ignored ones. Undefined without any. */
-export function flagsGap(namesOf: (handling: FlagHandling) => readonly string[]): Gap | undefined {
-  const [refused] = namesOf('refused')
-  if (refused) return refusedGap('option', `--${refused}`)
-  return ignoredOptions(namesOf('ignored').map((name) => `--${name}`))
-}
-
-/** Returns the gap of the flags that are set, and were defined by `withHandling`. */
-export const definedFlagsGap = (definitions: readonly Flag[], flags: Flags): Gap | undefined =>
-  flagsGap((handling) =>
-    definitions
-      .filter((flag) => 'handling' in flag && flag.handling === handling)
-      .flatMap(({ name }) => (flags.isDefault(name) ? [] : name)),
+/**
+ * Defines hidden flags that a command doesn't read. A name with `=` takes a value, whose default may
+ * follow: `'no-trunc f|format= shell=bash'`.
+ */
+export const defineUnreadFlags = (unread: UnreadOptions): Flag[] =>
+  Object.entries(unread).flatMap(([handling, list]) =>
+    optionNames(list)
+      .flatMap((entry) => defineFlags({ [entry.includes('=') ? 'string' : 'bool']: entry }))
+      .map((flag) => ({ ...flag, isHidden: true, handling })),
   )
+
+/** Returns the flags that are set, apart from those that only repeat their defaults. */
+export const changedFlags = (flags: Flags): readonly GivenOption[] =>
+  flags.names.flatMap((name) => (flags.isDefault(name) ? [] : { name, spelling: `--${name}` }))
+
+/** Returns the gap of the flags that are set, and were defined by `defineUnreadFlags`. */
+export function definedFlagsGap(definitions: readonly Flag[], flags: Flags): Gap | undefined {
+  const listOf = (handling: keyof UnreadOptions) =>
+    definitions
+      .flatMap((flag) => ('handling' in flag && flag.handling === handling ? flag.name : []))
+      .join(' ')
+  return unreadGap(changedFlags(flags), { refused: listOf('refused'), ignored: listOf('ignored') })
+}
 
 /** Describes a flag's error in a program that defines only some of the real one's flags. */
 export const unknownFlagGap = ({ message, unknownFlag: flag }: FlagError): string | Gap =>

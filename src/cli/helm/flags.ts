@@ -1,6 +1,5 @@
-import { optionNames } from '../../api/machinery/not-simulated'
 import type { Flag } from '../../std/pflag/flags'
-import { withHandling } from '../cobra/flag-gaps'
+import { defineUnreadFlags } from '../cobra/flag-gaps'
 
 export const boolFlag = (name: string, usage: string, more?: Partial<Flag>): Flag => ({
   name,
@@ -15,25 +14,6 @@ export const stringFlag = (name: string, usage: string, more?: Partial<Flag>): F
   usage,
   ...more,
 })
-
-function hiddenFlags(names: string): Flag[] {
-  return optionNames(names).map((name) =>
-    (name.endsWith('=') ? stringFlag : boolFlag)(name.replace('=', ''), '', { isHidden: true }),
-  )
-}
-
-/**
- * Declares flags of the real Helm that only print a notice. A name that ends with `=` takes a
- * value, as in `'verify keyring='`.
- */
-export const unsimulatedFlags = (names: string): Flag[] =>
-  withHandling('ignored', hiddenFlags(names))
-
-/** Like `unsimulatedFlags`, for flags without which the result would be wrong. They are errors. */
-export const refusedFlags = (names: string): Flag[] => withHandling('refused', hiddenFlags(names))
-
-/** Like `unsimulatedFlags`, for flags whose effect already holds here. They print no notice. */
-export const redundantFlags = (names: string): Flag[] => hiddenFlags(names)
 
 export const globalFlags: readonly Flag[] = [
   boolFlag('debug', 'print more details'),
@@ -50,5 +30,7 @@ export const globalFlags: readonly Flag[] = [
   stringFlag('namespace', 'the namespace of the release', { short: 'n' }),
   stringFlag('repository-cache', "the directory for the repositories' indexes"),
   stringFlag('repository-config', 'the file that lists the repositories'),
-  ...unsimulatedFlags('burst-limit= color= colour= content-cache= qps= registry-config='),
+  ...defineUnreadFlags({
+    ignored: 'burst-limit= color= colour= content-cache= qps= registry-config=',
+  }),
 ]

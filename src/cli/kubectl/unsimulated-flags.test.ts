@@ -1,11 +1,11 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { optionNames } from '../../api/machinery/not-simulated'
+import { optionNames, type UnreadOptions } from '../../api/machinery/not-simulated'
 import { sourceFilesAt } from '../../testing/rules/option-reads'
 import data from './interface/data/commands.json'
 import { globalFlags, interfaceOf } from './interface/interface'
-import { type UnreadFlags, unreadFlags, unreadGlobalFlags } from './unsimulated-flags'
+import { unreadFlags, unreadGlobalFlags } from './unsimulated-flags'
 
 const sources = new Map(
   sourceFilesAt('cli/kubectl').map((file) => [file, fs.readFileSync(file, 'utf8')]),
@@ -34,7 +34,7 @@ function filesOf(command: string): readonly string[] {
     : files.filter((file) => file.includes(`/commands/${group}`))
 }
 
-function unaccounted(names: readonly string[], code: string, unread: UnreadFlags = {}): string[] {
+function unaccounted(names: readonly string[], code: string, unread: UnreadOptions = {}): string[] {
   const listed = optionNames(Object.values(unread).join(' '))
   const isRead = (name: string) => code.includes(`'${name}'`) || computedNames.test(name)
   return [

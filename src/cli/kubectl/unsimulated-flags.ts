@@ -1,27 +1,18 @@
 // The flags of the real kubectl that this one accepts but doesn't read. `unsimulated-flags.test.ts`
 // checks that each command's code reads all of its other flags.
-import { ignoredOptions, optionNames } from '../../api/machinery/not-simulated'
+import { ignoredOptions, type UnreadOptions, unreadGap } from '../../api/machinery/not-simulated'
 import type { Gap } from '../../std/gap'
 import type { Flag, Flags } from '../../std/pflag/flags'
-import { flagsGap } from '../cobra/flag-gaps'
+import { changedFlags } from '../cobra/flag-gaps'
 import type { ConfigEntry } from './kubeconfig'
 
-export interface UnreadFlags {
-  /** The flags without which the result would be wrong. Setting one is an error. */
-  readonly refused?: string
-  /** The other flags that would change something. Setting one prints a notice. */
-  readonly ignored?: string
-  /** The flags that change nothing that the user can observe here, or that kubectl ignores too. */
-  readonly redundant?: string
-}
-
-export const unreadGlobalFlags: UnreadFlags = {
+export const unreadGlobalFlags: UnreadOptions = {
   ignored: 'profile profile-output vmodule match-server-version',
   redundant: 'cache-dir disable-compression log-flush-frequency',
 }
 
 /** The unread flags of each command, by its path without `kubectl`. */
-export const unreadFlags: { readonly [command: string]: UnreadFlags } = {
+export const unreadFlags: { readonly [command: string]: UnreadOptions } = {
   'api-resources': { redundant: 'cached' },
   apply: { refused: 'overwrite', redundant: 'openapi-patch' },
   'apply edit-last-applied': { ignored: 'windows-line-endings' },
@@ -46,10 +37,9 @@ export const unreadFlags: { readonly [command: string]: UnreadFlags } = {
       helm-debug helm-kube-version mount network network-name`,
   },
   logs: { redundant: 'insecure-skip-tls-verify-backend' },
-  'port-forward': { ignored: 'address' },
   proxy: {
     refused: 'api-prefix unix-socket www',
-    ignored: 'address append-server-path www-prefix',
+    ignored: 'append-server-path www-prefix',
     redundant: 'keepalive',
   },
   run: {
@@ -72,10 +62,10 @@ export function unreadFlagsGap(
 ): Gap | undefined {
   const own = unreadFlags[path.replace(/^kubectl /, '')] ?? {}
   // A command's own flag, such as `debug --profile`, shadows the global one.
-  return flagsGap((handling) => [
-    ...changedAmong(flags, own[handling]),
-    ...changedAmong(flags.subset(globalFlags), unreadGlobalFlags[handling]),
-  ])
+  return (
+    unreadGap(changedFlags(flags), own) ??
+    unreadGap(changedFlags(flags.subset(globalFlags)), unreadGlobalFlags)
+  )
 }
 
 const unsimulatedClusterFields = ['proxy-url']
@@ -85,6 +75,3 @@ export function clusterFieldsGap(cluster: ConfigEntry): Gap | undefined {
   const names = unsimulatedClusterFields.filter((name) => cluster[name])
   return ignoredOptions(names, 'kubeconfig field', 'field')
 }
-
-const changedAmong = (flags: Flags, names: string | undefined) =>
-  optionNames(names).filter((name) => !flags.isDefault(name))

@@ -12,7 +12,7 @@ it.each([
   ['helm instal', ''],
   ['kubectl apply -f a --overwrite=false', 'refused option --overwrite'],
   ['kubectl apply -f a --overwrite', ''],
-  ['k port-forward a 80 --address 0.0.0.0', 'ignored option --address'],
+  ['k cp a b --retries 3', 'ignored option --retries'],
   ['kubectl -n a neat get pods', 'refused program kubectl neat'],
   ['kubectl gte pods', ''],
   ['docker run nginx', 'refused program docker run'],

@@ -1,12 +1,14 @@
 // OpenSSH's `scp`. It runs `cat` and `tar` on the other machines through `ssh`.
+
 import { type Task, wait } from '../../sim/task'
 import type { Bytes } from '../../std/bytes'
 import { errorText } from '../../userland/files/errno'
 import { startChild } from '../../userland/shell/child'
+import { parseKnownOptions } from '../../userland/shell/options'
 import type { Process } from '../../userland/shell/process'
 import { inputOf, outputTo } from '../../userland/shell/streams'
 
-const takesValue = /^-[cFiJloPS]$/
+const table = { short: 'c:F:i:J:l:o:P:S:CpqrO', ignored: 'F J l P p S', redundant: 'c C i o O q' }
 
 interface Location {
   /** Undefined for a local file. */
@@ -29,17 +31,15 @@ export function* scp(process: Process): Task<number> {
 }
 
 function* copyAll(process: Process): Task<number> {
-  const args = process.args.slice(1)
-  const operands = args.filter(
-    (arg, i) => !arg.startsWith('-') && !takesValue.test(args[i - 1] ?? ''),
-  )
-  const sources = operands.map(parseLocation)
+  const options = yield* parseKnownOptions(process, table)
+  if (typeof options === 'number') return options
+  const sources = options.operands.map(parseLocation)
   const target = sources.pop()
   if (!target || sources.length === 0) {
     yield* process.errors.write('usage: scp source ... target\n')
     return 1
   }
-  const isRecursive = args.some((arg) => /^-[pqvC]*r/.test(arg))
+  const isRecursive = options.has('r')
   let exitCode = 0
   for (const pattern of sources) {
     const matches = yield* expand(process, pattern)

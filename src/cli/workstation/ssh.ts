@@ -3,7 +3,7 @@ import { ReceiveBuffer } from '../../client/receive-buffer'
 import type { ProcessEnv } from '../../sim/process'
 import { type Future, firstOf, type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
-import { reportUnsimulated } from '../../userland/shell/options'
+import { parseKnownOptions } from '../../userland/shell/options'
 import type { Process, Program } from '../../userland/shell/process'
 import { inputOf } from '../../userland/shell/streams'
 import { BackgroundRead } from '../kubectl/pods/background-read'
@@ -11,9 +11,11 @@ import { type EditSession, editorBridges } from '../login/editor-bridge'
 import { type SshInput, type SshOutput, type SshRequest, sshPort } from '../login/ssh-protocol'
 
 const resolveTimeout = seconds(10)
-const takesValue = /^-[bcDEeFIiJLlmOopQRSWw]$/
-/** The options for forwarding, jump hosts and the background. */
-const ignoredOption = /^-[fgnqTv]*[DfJLNRW]/
+const table = {
+  short: '+b:c:D:E:e:F:I:i:J:L:l:m:O:o:p:Q:R:S:W:w:46AaCfgNnqTtvx',
+  ignored: 'b D E F f I J L N O p=22 Q R S W w v',
+  redundant: '4 6 A a C c e g i l m o q T x',
+}
 
 /**
  * The OpenSSH client, `ssh worker-1 [command]`. Runs a shell or a command on another machine over
@@ -21,16 +23,18 @@ const ignoredOption = /^-[fgnqTv]*[DfJLNRW]/
  */
 export function ssh(env: ProcessEnv): Program {
   return function* (process) {
-    const { target, command, options } = parseArguments(process.args.slice(1))
-    const wantsTerminal = options.some((option) => /^-t+$/.test(option))
+    const options = yield* parseKnownOptions(process, table)
+    if (typeof options === 'number') return 255
+    // Options may also follow the destination.
+    const [target, ...rest] = options.operands
+    const later = yield* parseKnownOptions(process, table, rest)
+    if (typeof later === 'number') return 255
+    const command = later.operands
+    const wantsTerminal = options.has('t') || later.has('t')
     if (target === undefined) {
       yield* process.errors.write('usage: ssh [-t] destination [command [argument ...]]\n')
       return 255
     }
-    yield* reportUnsimulated(
-      process,
-      options.filter((option) => ignoredOption.test(option)),
-    )
     const host = target.split('@').at(-1) as string
     const hasTerminal = process.terminal && (command.length === 0 || wantsTerminal)
     const { terminal } = process
@@ -64,7 +68,7 @@ export function ssh(env: ProcessEnv): Program {
       remoteEdit?.edited.onDone((text) => send({ type: 'edited', id, text }))
     }
     let pendingRead: BackgroundRead | undefined = new BackgroundRead(
-      options.includes('-n') ? inputOf('') : process.input,
+      options.has('n') || later.has('n') ? inputOf('') : process.input,
     )
     try {
       let next = received.receive()
@@ -100,20 +104,6 @@ export function ssh(env: ProcessEnv): Program {
       if (stream.open) stream.close()
     }
   }
-}
-
-/** Options may come before and after the destination. */
-function parseArguments(args: readonly string[]) {
-  const command = [...args]
-  let target: string | undefined
-  const options: string[] = []
-  while (command[0] !== undefined && (command[0].startsWith('-') || target === undefined)) {
-    const arg = command.shift() as string
-    if (arg.startsWith('-')) options.push(arg)
-    if (takesValue.test(arg)) command.shift()
-    else if (!arg.startsWith('-')) target = arg
-  }
-  return { target, command, options }
 }
 
 /** The simulated network reports an unknown name as `no route`, like an unknown address. */

@@ -10,7 +10,7 @@ const common: SupportTable = {
     authorization-webhook-cache-unauthorized-ttl http2-max-streams-per-connection
     log-flush-frequency log-json-info-buffer-size log-json-split-stream log-text-info-buffer-size
     log-text-split-stream permit-address-sharing`,
-  unsimulated: `allow-metric-labels allow-metric-labels-manifest cert-dir contention-profiling=false
+  ignored: `allow-metric-labels allow-metric-labels-manifest cert-dir contention-profiling=false
     disable-http2-serving disabled-metrics emulated-version=${majorMinor} help logging-format=text
     min-compatibility-version permit-port-sharing profiling=false requestheader-uid-headers
     show-hidden-metrics-for-version tls-cipher-suites tls-curve-preferences tls-min-version
@@ -24,7 +24,7 @@ const client: SupportTable = {
     authentication-tolerate-lookup-failure authorization-kubeconfig client-ca-file
     kube-api-content-type requestheader-allowed-names requestheader-client-ca-file
     requestheader-extra-headers-prefix requestheader-group-headers requestheader-username-headers`,
-  unsimulated: `authorization-always-allow-paths master tls-cert-file tls-private-key-file`,
+  ignored: `authorization-always-allow-paths master tls-cert-file tls-private-key-file`,
 }
 
 const apiserver: SupportTable = {
@@ -43,7 +43,7 @@ const apiserver: SupportTable = {
     audit-log-batch-throttle-qps default-watch-cache-size delete-collection-workers
     etcd-count-metric-poll-period etcd-db-metric-poll-interval goaway-chance kubelet-port
     kubelet-read-only-port lease-reuse-duration-seconds watch-cache-sizes`,
-  unsimulated: `admission-control aggregator-reject-forwarding-redirect allow-privileged=true
+  ignored: `admission-control aggregator-reject-forwarding-redirect allow-privileged=true
     audit-log-compress=false audit-log-format=json audit-log-mode=batch|blocking
     audit-log-truncate-enabled audit-log-truncate-max-batch-size audit-log-truncate-max-event-size
     audit-log-version=audit.k8s.io/v1 audit-webhook-batch-buffer-size
@@ -97,7 +97,7 @@ const controllerManager: SupportTable = {
     concurrent-ttl-after-finished-syncs concurrent-validating-admission-policy-status-syncs
     configure-cloud-routes external-cloud-volume-plugin min-resync-period namespace-sync-period
     node-sync-period route-reconciliation-period service-cluster-ip-range`,
-  unsimulated: `attach-detach-reconcile-sync-period cidr-allocator-type=RangeAllocator
+  ignored: `attach-detach-reconcile-sync-period cidr-allocator-type=RangeAllocator
     cloud-provider=external cluster-signing-kube-apiserver-client-cert-file
     cluster-signing-kube-apiserver-client-key-file cluster-signing-kubelet-client-cert-file
     cluster-signing-kubelet-client-key-file cluster-signing-kubelet-serving-cert-file
@@ -121,7 +121,7 @@ const scheduler: SupportTable = {
     leader-elect-resource-lock leader-elect-resource-name leader-elect-resource-namespace
     leader-elect-retry-period`,
   redundant: '',
-  unsimulated: `pod-max-in-unschedulable-pods-duration write-config-to`,
+  ignored: `pod-max-in-unschedulable-pods-duration write-config-to`,
 }
 
 const etcd: SupportTable = {
@@ -140,7 +140,7 @@ const etcd: SupportTable = {
     experimental-txn-mode-write-with-shared-buffer grpc-keepalive-interval grpc-keepalive-min-time
     grpc-keepalive-timeout logger max-concurrent-streams memory-mlock raft-read-timeout
     raft-write-timeout socket-reuse-address v2-deprecation`,
-  unsimulated: `auth-token auth-token-ttl auto-compaction-mode auto-compaction-retention=0
+  ignored: `auth-token auth-token-ttl auto-compaction-mode auto-compaction-retention=0
     auto-tls=false bootstrap-defrag-threshold-megabytes cipher-suites client-cert-allowed-hostname
     client-cert-file client-crl-file client-key-file config-file cors discovery discovery-cacert
     discovery-cert discovery-dial-timeout discovery-endpoints discovery-fallback
@@ -173,7 +173,7 @@ function merge(...tables: readonly SupportTable[]): SupportTable {
   return {
     simulated: join('simulated'),
     redundant: join('redundant'),
-    unsimulated: join('unsimulated'),
+    ignored: join('ignored'),
   }
 }
 

@@ -33,7 +33,7 @@ export const assumedFlags: { readonly [program: string]: string } = {
 export function unsimulatedFlags(program: string, flags: Flags, self?: Self): readonly string[] {
   const table = flagSupport[program]
   const entries = optionEntries(
-    (table?.unsimulated ?? `${common} ${redundantFlags[program] ?? ''}`)
+    (table?.ignored ?? `${common} ${redundantFlags[program] ?? ''}`)
       .replaceAll('$IP', self?.ip ?? '')
       .replaceAll('$NODE', self?.machine ?? '')
       .replaceAll('$PKI', '/etc/kubernetes/pki'),

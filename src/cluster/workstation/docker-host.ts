@@ -53,15 +53,15 @@ function containerOf(
   const isBalancer = isKind && role === 'load-balancer'
   if (role !== 'master' && role !== 'worker' && !isBalancer) return undefined
   const kindRole = isBalancer ? 'external-load-balancer' : role.replace('master', 'control-plane')
-  const kindImage = isBalancer ? 'haproxy:v20230606-42a2262b' : `node:${initialVersion}`
+  const kindImage = isBalancer ? 'envoyproxy/envoy:v1.36.2' : `kindest/node:${initialVersion}`
   const mappings = [...publicAddresses.localPorts].filter(
     ([, { host }]) => isKind && host === machine.ip,
   )
   return {
     id: digestOf(`${spec.seed} ${machine.id}`).slice(-64),
     name: isBalancer ? `${cluster}-${kindRole}` : machine.id,
-    image: isKind ? `kindest/${kindImage}` : 'gcr.io/k8s-minikube/kicbase:v0.0.50',
-    command: isBalancer ? 'haproxy -W -db -f /' : '/usr/local/bin/entr',
+    image: isKind ? kindImage : 'gcr.io/k8s-minikube/kicbase:v0.0.50',
+    command: isBalancer ? '/docker-entrypoint.' : '/usr/local/bin/entr',
     network: isKind ? 'kind' : cluster,
     labels: isKind
       ? [`io.x-k8s.kind.cluster=${cluster}`, `io.x-k8s.kind.role=${kindRole}`]

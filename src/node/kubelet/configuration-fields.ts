@@ -16,7 +16,7 @@ export const kubeletFieldSupport: SupportTable = {
     staticPodPath syncFrequency systemReserved`,
   redundant: `cgroupDriver containerLogMaxWorkers contentType failCgroupV1 iptablesDropBit
     iptablesMasqueradeBit kernelMemcgNotification maxOpenFiles streamingConnectionIdleTimeout`,
-  unsimulated: `address=0.0.0.0 authentication.webhook.cacheTTL
+  ignored: `address=0.0.0.0 authentication.webhook.cacheTTL
     authorization.webhook.cacheAuthorizedTTL authorization.webhook.cacheUnauthorizedTTL cgroupRoot
     cgroupsPerQOS=true configMapAndSecretChangeDetectionStrategy=Watch containerLogMaxFiles
     containerLogMaxSize containerLogMonitorInterval cpuCFSQuota=true cpuCFSQuotaPeriod=100ms
@@ -45,7 +45,7 @@ export interface IgnoredFields {
 }
 
 const knownFields = [...optionEntries(Object.values(kubeletFieldSupport).join(' ')).keys()]
-const exemptValues = optionEntries(kubeletFieldSupport.unsimulated)
+const exemptValues = optionEntries(kubeletFieldSupport.ignored)
 
 /** Whether a value selects the field's default, as the zeros in kubeadm's file do. */
 const isZero = (value: unknown): boolean =>

@@ -38,7 +38,7 @@ export function unreadOptions(simulated: string, places: readonly string[]): str
  * each entry that upstream lacks. An entry `a.b` also covers `a.b.c`.
  */
 export function misfiledOptions(table: SupportTable, upstream: readonly string[]): string[] {
-  const entries = optionNames(`${table.simulated} ${table.redundant} ${table.unsimulated}`)
+  const entries = optionNames(`${table.simulated} ${table.redundant} ${table.ignored}`)
   const listed = entries.map((entry) => entry.replace(/=.*/, ''))
   const covers = (entry: string, name: string) => `${name}.`.startsWith(`${entry}.`)
   const miscounted = upstream.flatMap((name) => {

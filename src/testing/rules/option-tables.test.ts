@@ -1,11 +1,11 @@
 // Every option in a program's table is read by the program, or is declared as
-// `unsimulated` or `redundant`. A program also reads all its operands, or declares `operandsMax`.
+// `refused`, `ignored` or `redundant`. A program also reads all its operands, or declares `operandsMax`.
 
 import fs from 'node:fs'
 import path from 'node:path'
 import ts from 'typescript'
 import { expect, it } from 'vitest'
-import { optionNames } from '../../api/machinery/not-simulated'
+import { optionEntries, optionNames } from '../../api/machinery/not-simulated'
 import { unreadFlags } from '../../cli/login/etcd/command-line'
 import { etcdctl, etcdutl } from '../../cli/login/etcd/tools'
 import * as servers from '../../userland/images/servers/option-support'
@@ -58,7 +58,7 @@ const isTable = (node: ts.Node): boolean =>
 
 const optionMethod = /(^|\.)(has|values?|last)$/
 const readsComputedNames = (statement: ts.Node): boolean =>
-  /\.(has|values?|last)\((\.\.\.|\w)|options\.entries/.test(statement.getText())
+  /\.(has|values?|last)\((\.\.\.|\w)|(options|given)\.entries/.test(statement.getText())
 
 /**
  * Returns the names that a statement passes to the methods of `Options`. If it also computes names,
@@ -160,9 +160,9 @@ function findFaults(files: readonly (readonly [name: string, text: string])[]): 
     descendantsOf(statement)
       .filter(isTable)
       .flatMap((table) => {
-        const declared = ['unsimulated', 'redundant'].flatMap((list) =>
-          optionNames(textOf(propertyOf(table, list))),
-        )
+        const declared = ['refused', 'ignored', 'redundant'].flatMap((list) => [
+          ...optionEntries(textOf(propertyOf(table, list))).keys(),
+        ])
         const program = statements.programOf(statement)
         const read = program.flatMap((other) => statements.namesReadIn(other))
         const isParser = (other: ts.Node) =>

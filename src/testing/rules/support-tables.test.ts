@@ -61,7 +61,7 @@ it.each(Object.entries(flagSupport))('has every flag of %s in exactly one list',
 })
 
 it('finds a missing, a repeated and an unknown option', () => {
-  const table = { simulated: 'a x', redundant: '', unsimulated: 'a.b=1' }
+  const table = { simulated: 'a x', redundant: '', ignored: 'a.b=1' }
   expect(misfiledOptions(table, ['a.b', 'a.c', 'd'])).toEqual([
     'a.b is in 2 lists',
     'd is in 0 lists',
@@ -120,8 +120,8 @@ it('rejects a lease that is shorter than its renew deadline', () => {
 const code = (names: readonly string[], separator = ', ') =>
   names.map((name) => `\`${name}\``).join(separator)
 
-function listOf({ unsimulated }: SupportTable, dashes = ''): string {
-  const entries = [...optionEntries(unsimulated)].map(([name, values]) => {
+function listOf({ ignored }: SupportTable, dashes = ''): string {
+  const entries = [...optionEntries(ignored)].map(([name, values]) => {
     const exempt = values.join().includes('$') ? "kubeadm's value" : code(values, ' or ')
     return `\`${dashes}${name}\`${exempt && ` (${exempt})`}`
   })

@@ -75,7 +75,9 @@ describe('the source', () => {
 
   it('derives the Kubernetes version from releases.ts', () => {
     const product = withoutTests.filter((file) => !path.relative(src, file).startsWith('testing'))
-    const version = new RegExp(String.raw`((?<!busybox:|[\d.])1\.|\\\.|minor: ')${minorVersion}\b`)
+    const version = new RegExp(
+      String.raw`((?<!busybox:|envoy:v|[\d.])1\.|\\\.|minor: ')${minorVersion}\b`,
+    )
     expect(findings(product, (line) => version.test(line) && !isComment(line))).toEqual([])
   })
 

@@ -1,4 +1,5 @@
 // Command-line option parsing: `getopt_long`, with the error messages of glibc and musl.
+import type { GivenOption } from '../../api/machinery/not-simulated'
 import type { Style } from './process'
 
 export interface OptionNames {
@@ -12,20 +13,17 @@ export interface OptionNames {
    * flag), `':'` (requires a value) or `'::'` (optional value after `=`).
    */
   readonly long?: { readonly [name: string]: string }
+  /** Whether an unknown option is an entry without a value, and no error. Long names can't be shortened then. */
+  readonly keepsUnknown?: boolean
 }
 
-interface Option {
-  /** The option's short form, or its long name if it has no short form. */
-  readonly name: string
-  /** The form that the command line used, with its dashes. */
-  readonly spelling: string
-  readonly value?: string | undefined
-}
+/** The name of an option that the table lacks, with `keepsUnknown`. */
+export const unknownOption = '?'
 
 /** A parsed command line: `options.has('l')`, `options.value('n')`, `options.operands`. */
 export class Options {
-  /** The options in command-line order. */
-  readonly entries: Option[] = []
+  /** In command-line order. Each is named by its short form, or by its long name if it has none. */
+  readonly entries: GivenOption[] = []
   readonly operands: string[] = []
 
   has(name: string): boolean {
@@ -65,20 +63,20 @@ type OptionError = { readonly [style in Style]: string } & {
 export function parseOptionsInto(
   options: Options,
   args: readonly string[],
-  { short, long }: OptionNames,
+  names: OptionNames,
 ): OptionError | undefined {
   const rest = args.toReversed()
   for (let arg = rest.pop(); arg !== undefined; arg = rest.pop()) {
     const isOperand = arg === '-' || !arg.startsWith('-')
     if (isOperand) options.operands.push(arg)
-    if (arg === '--' || (isOperand && short[0] === '+')) {
+    if (arg === '--' || (isOperand && names.short[0] === '+')) {
       options.operands.push(...rest.reverse())
       return undefined
     }
     if (isOperand) continue
     const error = arg.startsWith('--')
-      ? parseLong(options, arg.slice(2), rest, { short, long: { help: '', ...long } })
-      : parseShort(options, arg.slice(1), rest, short)
+      ? parseLong(options, arg.slice(2), rest, names)
+      : parseShort(options, arg.slice(1), rest, names)
     if (error) return error
   }
   return undefined
@@ -88,11 +86,15 @@ function parseShort(
   options: Options,
   arg: string,
   rest: string[],
-  short: string,
+  { short, keepsUnknown }: OptionNames,
 ): OptionError | undefined {
   for (let i = 0; i < arg.length; i++) {
     const name = arg[i] as string
     const kind = kindOf(name, short)
+    if (kind === undefined && keepsUnknown) {
+      options.entries.push({ name: unknownOption, spelling: `-${name}` })
+      continue
+    }
     if (kind === undefined) {
       const unknown = `-${name}`
       return {
@@ -116,9 +118,12 @@ function parseLong(
   options: Options,
   arg: string,
   rest: string[],
-  { short, long = {} }: OptionNames,
+  { short, long: own = {}, keepsUnknown }: OptionNames,
 ): OptionError | undefined {
   const [prefix = '', ...attached] = arg.split('=')
+  if (keepsUnknown && !Object.hasOwn(own, prefix))
+    return void options.entries.push({ name: unknownOption, spelling: `--${prefix}` })
+  const long: typeof own = { help: '', ...own }
   const candidates = Object.keys(long).filter((name) => name.startsWith(prefix))
   const name = candidates.includes(prefix) ? prefix : (candidates[0] ?? prefix)
   const quoted = `option '--${name}'`

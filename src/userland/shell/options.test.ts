@@ -9,7 +9,7 @@ const rules: OptionRules = {
   long: { all: 'a', bytes: 'b', also: 'a', exclude: ':', color: '::', colour: '::', plain: '' },
   usage: '[-ac] [FILE]...',
   gnu: { short: 'Z', long: { quick: 'q' } },
-  unsimulated: 'q plain',
+  ignored: 'q plain',
   operandsMax: 2,
   usageExitCodes: { gnu: 2 },
 }

@@ -1,4 +1,4 @@
-import { ignoredOptions, optionNames } from '../../api/machinery/not-simulated'
+import { ignoredOptions, type UnreadOptions, unreadGap } from '../../api/machinery/not-simulated'
 import type { Task } from '../../sim/task'
 import {
   type Gap,
@@ -8,24 +8,19 @@ import {
   recordError,
   refusedGap,
 } from '../../std/gap'
-import { type OptionNames, Options, parseOptionsInto } from './getopt'
+import { type OptionNames, Options, parseOptionsInto, unknownOption } from './getopt'
 import type { Process, Style } from './process'
 
-export interface OptionRules extends OptionNames {
+/** `src/testing/rules/option-tables.test.ts` checks that a program reads every option that it doesn't mark. */
+export interface OptionTable extends OptionNames, UnreadOptions {}
+
+export interface OptionRules extends OptionTable {
   /**
    * The text that `--help` prints after the program's name. Further lines can describe the options.
    */
   readonly usage: string
   /** The additional options of the program's GNU variant. */
   readonly gnu?: Partial<OptionNames>
-  /**
-   * The options that are accepted but have no effect, separated by spaces and named as in
-   * `Options.entries`. Using one prints a notice. `src/testing/rules/option-tables.test.ts` checks that
-   * the program reads every option that is neither here nor in `redundant`.
-   */
-  readonly unsimulated?: string
-  /** The options whose real effect already holds here, such as `cp -f`. They get no notice. */
-  readonly redundant?: string
   /**
    * How many operands the program reads. Further ones print a notice. Undefined if it reads or
    * rejects them all, which `option-tables.test.ts` checks.
@@ -62,7 +57,7 @@ export function* parseOptions(
     if (unknown) yield* reportGap(process, unknownGap('option', unknown))
     return code
   }
-  if (rules.unsimulated) yield* reportUnsimulated(process, unsimulatedSpellings(options, rules))
+  if (!(yield* reportUnread(process, options, rules))) return 1
   if (rules.operandsMax !== undefined)
     yield* reportIgnoredOperands(process, options.operands.slice(rules.operandsMax))
   return options
@@ -72,12 +67,31 @@ export function* parseOptions(
 export const unknownGap = (kind: GapKind, name: string): Gap =>
   refusedGap(kind, name, `${name} is unknown, or Kubarium doesn't simulate it`)
 
-/** Returns the options on a command line that have no effect, as the user wrote them. */
-export function unsimulatedSpellings(options: Options, rules: OptionRules): readonly string[] {
-  const unsimulated = optionNames(rules.unsimulated)
-  return options.entries.flatMap(({ name, spelling }) =>
-    unsimulated.includes(name) ? spelling : [],
-  )
+/**
+ * Like `parseOptions`, for a program whose table lacks many of the real one's options. An unknown
+ * option is ignored, with a notice.
+ */
+export function* parseKnownOptions(
+  process: Process,
+  table: OptionTable,
+  args: readonly string[] = process.args.slice(1),
+): Task<Options | number> {
+  const options = new Options()
+  const error = parseOptionsInto(options, args, { ...table, keepsUnknown: true })
+  if (error) yield* process.reportError(error.gnu)
+  const ignored = `${table.ignored ?? ''} ${unknownOption}`
+  return !error && (yield* reportUnread(process, options, { ...table, ignored })) ? options : 1
+}
+
+/** Reports the options that the program doesn't read. Returns false if it refuses one. */
+export function* reportUnread(
+  process: Process,
+  options: Options,
+  unread: UnreadOptions,
+): Task<boolean> {
+  const gap = unreadGap(options.entries, unread)
+  if (gap) yield* reportGap(process, gap)
+  return gap?.handling !== 'refused'
 }
 
 /** Prints an error or a notice to standard error, after the program's name, and records its gap. */

@@ -1,9 +1,9 @@
 import { joinPath } from '../../../std/go-path'
 import { absolute } from '../../../userland/files/walk'
+import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import { scaffold } from '../bundled'
 import type { Command } from '../call'
 import { HelmError } from '../chart/error'
-import { refusedFlags } from '../flags'
 import { writeFile } from '../repository/files'
 
 const chartName = /^[a-zA-Z0-9._-]+$/
@@ -13,7 +13,7 @@ export const create: Command = {
   short: 'create a directory with a new chart, which runs nginx',
   usage: 'NAME',
   args: [1, 1],
-  flags: refusedFlags('starter='),
+  flags: defineUnreadFlags({ refused: 'starter=' }),
   *run(call) {
     const { files } = call.env
     const [operand = ''] = call.args

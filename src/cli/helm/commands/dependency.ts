@@ -1,8 +1,9 @@
 import { joinPath } from '../../../std/go-path'
+import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import type { Call, Command } from '../call'
 import type { Chart, Dependency } from '../chart/chart'
 import { loadChart } from '../chart/load'
-import { boolFlag, refusedFlags, stringFlag, unsimulatedFlags } from '../flags'
+import { boolFlag, stringFlag } from '../flags'
 import { formatTable } from '../output'
 import { buildDependencies, updateDependencies } from '../repository/dependencies'
 import { namesIn } from '../repository/files'
@@ -58,8 +59,7 @@ const downloading: Partial<Command> = {
   flags: [
     boolFlag('skip-refresh', 'use the cached indexes'),
     ...getterFlags,
-    ...refusedFlags('verify'),
-    ...unsimulatedFlags('keyring= plain-http'),
+    ...defineUnreadFlags({ refused: 'verify', ignored: 'keyring= plain-http' }),
   ],
 }
 

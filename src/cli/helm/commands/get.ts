@@ -1,10 +1,11 @@
 import type { Labels } from '../../../api/machinery/selectors'
 import type { Task } from '../../../sim/task'
 import { sortKeys } from '../../../std/go-text'
+import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import { yamlText } from '../../kubectl/printers/yaml'
 import type { Call, Command } from '../call'
 import { joinManifests } from '../chart/manifests'
-import { boolFlag, refusedFlags } from '../flags'
+import { boolFlag } from '../flags'
 import { outputFlag, printOutput } from '../output'
 import { revisionFlag } from '../release/flags'
 import { formatRelease } from '../release/print'
@@ -32,7 +33,7 @@ export const get: Command = {
       ...textCommand('all', 'print the values, hooks, manifest and notes', (release) =>
         formatRelease(release, { hasChart: true, hasDetails: true }),
       ),
-      flags: [revisionFlag, ...refusedFlags('template=')],
+      flags: [revisionFlag, ...defineUnreadFlags({ refused: 'template=' })],
     },
     textCommand('hooks', "print the hooks' manifests", ({ hooks = [] }) => joinManifests(hooks)),
     textCommand('manifest', 'print the rendered objects', ({ manifest = '' }) => `${manifest}\n`),

@@ -1,10 +1,11 @@
 import { joinPath } from '../../../std/go-path'
+import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import type { Command } from '../call'
 import { archiveOf } from '../chart/archive'
 import { checkDependencies } from '../chart/dependencies'
 import { HelmError, withContext } from '../chart/error'
 import { loadChart } from '../chart/load'
-import { boolFlag, refusedFlags, stringFlag, unsimulatedFlags } from '../flags'
+import { boolFlag, stringFlag } from '../flags'
 import { updateDependencies } from '../repository/dependencies'
 import { writeFile } from '../repository/files'
 import { getterFlags } from '../repository/getter'
@@ -23,8 +24,7 @@ export const packageCommand: Command = {
     stringFlag('destination', 'the directory for the archive', { short: 'd', default: '.' }),
     stringFlag('version', "replace the chart's version"),
     ...getterFlags,
-    ...refusedFlags('sign'),
-    ...unsimulatedFlags('key= keyring= passphrase-file= plain-http'),
+    ...defineUnreadFlags({ refused: 'sign', ignored: 'key= keyring= passphrase-file= plain-http' }),
   ],
   *run(call) {
     const { args, flags, env } = call

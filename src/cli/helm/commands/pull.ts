@@ -1,9 +1,10 @@
 import { joinPath } from '../../../std/go-path'
+import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import type { Command } from '../call'
 import { unpackArchive } from '../chart/archive'
 import { HelmError } from '../chart/error'
 import { chartFromFiles } from '../chart/load'
-import { boolFlag, refusedFlags, stringFlag } from '../flags'
+import { boolFlag, stringFlag } from '../flags'
 import { writeFile } from '../repository/files'
 import { chartPathFlags, downloadChart } from '../repository/locate'
 
@@ -19,7 +20,7 @@ export const pull: Command = {
     stringFlag('destination', 'the directory to write to', { short: 'd', default: '.' }),
     boolFlag('untar', 'unpack the chart'),
     stringFlag('untardir', 'the directory to unpack in, below the destination', { default: '.' }),
-    ...refusedFlags('prov'),
+    ...defineUnreadFlags({ refused: 'prov' }),
   ],
   *run(call) {
     const { files } = call.env

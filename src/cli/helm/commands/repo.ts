@@ -1,8 +1,9 @@
 import { bytesOf } from '../../../std/bytes'
+import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import type { Call, Command } from '../call'
 import { HelmError } from '../chart/error'
 import { inContext } from '../errors'
-import { boolFlag, stringFlag, unsimulatedFlags } from '../flags'
+import { boolFlag, stringFlag } from '../flags'
 import { formatTable, outputFlag, outputFormat, printOutput } from '../output'
 import { addBuiltIn, builtInHint } from '../repository/built-in'
 import { namesIn, readFile, writeFile } from '../repository/files'
@@ -35,7 +36,7 @@ const add: Command = {
   flags: [
     boolFlag('force-update', 'replace a repository of the same name'),
     ...getterFlags,
-    ...unsimulatedFlags('timeout= password-stdin allow-deprecated-repos'),
+    ...defineUnreadFlags({ ignored: 'timeout= password-stdin allow-deprecated-repos' }),
   ],
   *run(call) {
     const [name = '', url = ''] = call.args
@@ -83,7 +84,7 @@ const update: Command = {
   short: 'download the indexes of the added repositories again',
   usage: '[REPO1 [REPO2 ...]]',
   args: [0],
-  flags: unsimulatedFlags('timeout='),
+  flags: defineUnreadFlags({ ignored: 'timeout=' }),
   *run(call) {
     const all = readRepositories(call)
     if (all.length === 0) {

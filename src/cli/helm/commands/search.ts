@@ -4,10 +4,11 @@ import { type Gap, refusedGap } from '../../../std/gap'
 import { compareText } from '../../../std/go-text'
 import { groupBy } from '../../../std/group-by'
 import { compileGoRegexp } from '../../../std/regex/go-regexp'
+import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import type { Call, Command } from '../call'
 import { HelmError, withContext } from '../chart/error'
 import { messageOf } from '../errors'
-import { boolFlag, redundantFlags, stringFlag } from '../flags'
+import { boolFlag, stringFlag } from '../flags'
 import { formatTable, outputFlag, printOutput } from '../output'
 import { builtInHint } from '../repository/built-in'
 import { type IndexEntry, versionMatcher } from '../repository/index-file'
@@ -109,7 +110,7 @@ const hub: Command = {
   short: 'search Artifact Hub (not available here)',
   usage: '[KEYWORD]',
   args: [0],
-  flags: [...resultFlags, ...redundantFlags('endpoint= list-repo-url')],
+  flags: [...resultFlags, ...defineUnreadFlags({ redundant: 'endpoint= list-repo-url' })],
   run() {
     throw new HelmError(hubGap)
   },

@@ -2,6 +2,7 @@ import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
 import { groupBy } from '../../../std/group-by'
 import { pathMatcher } from '../../../std/helm-ignore'
+import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import type { Call, Command } from '../call'
 import { assumedCapabilities } from '../chart/capabilities'
 import { HelmError } from '../chart/error'
@@ -9,7 +10,7 @@ import { joinManifests, type Source, splitManifests } from '../chart/manifests'
 import { RenderError, type RenderedChart, renderChart } from '../chart/render'
 import { nameAndChart, nameFlags } from '../chart/render-call'
 import { inContext } from '../errors'
-import { boolFlag, redundantFlags, stringFlag } from '../flags'
+import { boolFlag, stringFlag } from '../flags'
 import { clusterCapabilities, renderWithHost } from '../release/cluster-render'
 import { readDryRun } from '../release/flags'
 import { releaseNameError } from '../release/name'
@@ -38,7 +39,9 @@ export const template: Command = {
     boolFlag('skip-tests', 'omit test hooks'),
     boolFlag('validate', '', { isHidden: true, deprecated: "use '--dry-run=server' instead" }),
     // Helm accepts the flags of `install` here, without an effect.
-    ...redundantFlags('atomic create-namespace rollback-on-failure skip-crds timeout= wait'),
+    ...defineUnreadFlags({
+      redundant: 'atomic create-namespace rollback-on-failure skip-crds timeout= wait',
+    }),
   ],
   *run(call) {
     const [name, reference] = nameAndChart(call, 'release-name')

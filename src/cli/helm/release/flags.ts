@@ -3,9 +3,10 @@
 import type { Task } from '../../../sim/task'
 import { ignoredGap } from '../../../std/gap'
 import type { Flag } from '../../../std/pflag/flags'
+import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import type { Call } from '../call'
 import { HelmError } from '../chart/error'
-import { boolFlag, redundantFlags, stringFlag } from '../flags'
+import { boolFlag, stringFlag } from '../flags'
 import { outputFlag } from '../output'
 import type { Release } from './release'
 
@@ -75,7 +76,7 @@ export const deployFlags: readonly Flag[] = [
   boolFlag('skip-crds', "don't install the chart's crds/ directory"),
   boolFlag('take-ownership', "adopt existing objects that don't belong to the release"),
   // Only the API server validates, with or without this flag.
-  ...redundantFlags('disable-openapi-validation'),
+  ...defineUnreadFlags({ redundant: 'disable-openapi-validation' }),
 ]
 
 export const shouldRollBack = (call: Call): boolean =>

@@ -3,6 +3,7 @@
 import type { Task } from '../../../sim/task'
 import { sortKeys } from '../../../std/go-text'
 import type { Flag } from '../../../std/pflag/flags'
+import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import type { Call } from '../call'
 import { defaultCapabilities } from '../chart/capabilities'
 import type { Chart } from '../chart/chart'
@@ -11,7 +12,7 @@ import { HelmError } from '../chart/error'
 import { joinManifests, type Manifest } from '../chart/manifests'
 import { renderChart } from '../chart/render'
 import { readValueFlags, valueFlags } from '../chart/value-flags'
-import { boolFlag, refusedFlags, unsimulatedFlags } from '../flags'
+import { boolFlag } from '../flags'
 import { outputFormat } from '../output'
 import { updateDependencies } from '../repository/dependencies'
 import { chartPathFlags, locateChart } from '../repository/locate'
@@ -34,8 +35,7 @@ export const chartFlags: readonly Flag[] = [
   ...chartPathFlags,
   boolFlag('dependency-update', 'download missing dependencies first'),
   boolFlag('skip-schema-validation', 'ignore values.schema.json'),
-  ...refusedFlags('post-renderer='),
-  ...unsimulatedFlags('enable-dns post-renderer-args='),
+  ...defineUnreadFlags({ refused: 'post-renderer=', ignored: 'enable-dns post-renderer-args=' }),
 ]
 
 /** What the user asked to install, or to upgrade to. */

@@ -5,15 +5,16 @@ import type { Bytes } from '../../../std/bytes'
 import { refusedGap } from '../../../std/gap'
 import { joinPath } from '../../../std/go-path'
 import { reasonPhrases } from '../../../userland/net/statuses'
+import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import type { Call } from '../call'
 import { HelmError } from '../chart/error'
-import { unsimulatedFlags } from '../flags'
 import { addBuiltIn, builtInFile, builtInHint } from './built-in'
 
 /** The flags for credentials and TLS, which a download doesn't have. */
-export const getterFlags = unsimulatedFlags(
-  'username= password= pass-credentials ca-file= cert-file= key-file= insecure-skip-tls-verify',
-)
+export const getterFlags = defineUnreadFlags({
+  ignored:
+    'username= password= pass-credentials ca-file= cert-file= key-file= insecure-skip-tls-verify',
+})
 
 const alternatives = `Instead, you can:
   - get the chart's .tgz with "helm pull" outside Kubarium, and drop it on the page

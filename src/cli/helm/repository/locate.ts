@@ -2,12 +2,13 @@
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
 import type { Flag } from '../../../std/pflag/flags'
+import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import type { Call } from '../call'
 import type { Chart, ChartFile } from '../chart/chart'
 import { HelmError, withContext } from '../chart/error'
 import { chartFromArchive, loadChart } from '../chart/load'
 import { inContext } from '../errors'
-import { boolFlag, refusedFlags, stringFlag, unsimulatedFlags } from '../flags'
+import { boolFlag, stringFlag } from '../flags'
 import { builtInHint } from './built-in'
 import { readFile, writeFile } from './files'
 import { fetchFile, getterFlags, resolveUrl, schemeOf } from './getter'
@@ -23,8 +24,7 @@ export const chartPathFlags: readonly Flag[] = [
   ...versionFlags,
   stringFlag('repo', "the URL of the chart's repository"),
   ...getterFlags,
-  ...refusedFlags('verify'),
-  ...unsimulatedFlags('keyring= plain-http'),
+  ...defineUnreadFlags({ refused: 'verify', ignored: 'keyring= plain-http' }),
 ]
 
 /** Returns the constraint of `versionFlags`. Empty if there is none. */

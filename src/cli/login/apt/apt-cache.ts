@@ -3,6 +3,8 @@
 import type { Task } from '../../../sim/task'
 import { type Gap, refusedGap } from '../../../std/gap'
 import type { UserFiles } from '../../../userland/files/file-system'
+import type { Options } from '../../../userland/shell/getopt'
+import { parseKnownOptions } from '../../../userland/shell/options'
 import type { Process } from '../../../userland/shell/process'
 import {
   type KubernetesPackage,
@@ -20,21 +22,24 @@ import {
 const errorExitCode = 100
 const origin = `${kubernetesRepository}  Packages`
 
-const operandsOf = ({ args }: Process) => args.slice(1).filter((arg) => !arg.startsWith('-'))
+const table = {
+  short: 'aq',
+  long: { 'all-versions': 'a', installed: '', upgradable: '' },
+  redundant: 'q',
+}
+
+type Query = Pick<Process, 'files' | 'args'> & { readonly options: Options }
 
 const installedRelease = (files: UserFiles, name: string): string | undefined =>
   readInstalled(files).find((item) => item.name === name)?.release
 
-const wantsAllVersions = (args: readonly string[]): boolean =>
-  args.includes('-a') || args.includes('--all-versions')
-
-function madison({ files }: Process, name: KubernetesPackage): string {
+function madison({ files }: Query, name: KubernetesPackage): string {
   const line = (release: string) =>
     `${name.padStart(10)} | ${packageVersion(release).padStart(10)} | ${origin}\n`
   return availableReleases(files).map(line).join('')
 }
 
-function policy({ files }: Process, name: KubernetesPackage): string {
+function policy({ files }: Query, name: KubernetesPackage): string {
   const installed = installedRelease(files, name)
   const available = availableReleases(files)
   const known = available.length > 0 || !installed ? available : [installed]
@@ -47,30 +52,30 @@ function policy({ files }: Process, name: KubernetesPackage): string {
   return `${name}:\n  Installed: ${text(installed)}\n  Candidate: ${text(known[0])}\n  Version table:\n${table.join('')}`
 }
 
-function list({ files, args }: Process, name: KubernetesPackage): string {
+function list({ files, options }: Query, name: KubernetesPackage): string {
   const installed = installedRelease(files, name)
   const newest = availableReleases(files)[0] ?? installed
   const line = (release: string, note: string) =>
     `${name}/unknown ${packageVersion(release)} amd64${note}\n`
   if (newest === undefined) return ''
   const isUpgradable = installed !== undefined && installed !== newest
-  const selected = args.includes('--installed') ? installed : newest
-  if (!selected || (args.includes('--upgradable') && !isUpgradable)) return ''
+  const selected = options.has('installed') ? installed : newest
+  if (!selected || (options.has('upgradable') && !isUpgradable)) return ''
   const noteOf = (release: string) => {
     if (!isUpgradable) return release === installed ? ' [installed]' : ''
     if (release === installed) return ` [installed,upgradable to: ${packageVersion(newest)}]`
     return release === newest ? ` [upgradable from: ${packageVersion(installed)}]` : ''
   }
-  const releases = new Set([...(wantsAllVersions(args) ? availableReleases(files) : []), selected])
+  const releases = new Set([...(options.has('a') ? availableReleases(files) : []), selected])
   return [...releases].map((release) => line(release, noteOf(release))).join('')
 }
 
 /** Prints the first fields of a package's records. `apt` prints only the newest without `-a`. */
-function show({ files, args }: Process, name: KubernetesPackage): string {
+function show({ files, args, options }: Query, name: KubernetesPackage): string {
   const known = [
     ...new Set([...availableReleases(files), installedRelease(files, name) ?? []].flat()),
   ]
-  const releases = args[0]?.endsWith('apt') && !wantsAllVersions(args) ? known.slice(0, 1) : known
+  const releases = args[0]?.endsWith('apt') && !options.has('a') ? known.slice(0, 1) : known
   return releases
     .map((release) => `Package: ${name}\nVersion: ${packageVersion(release)}\n\n`)
     .join('')
@@ -89,7 +94,10 @@ function* refuse({ computer, errors }: Process, gap: Gap): Task<number> {
 }
 
 export function* aptCache(process: Process): Task<number> {
-  const [verb = '', ...names] = operandsOf(process)
+  const { files, args } = process
+  const options = yield* parseKnownOptions(process, table)
+  if (typeof options === 'number') return options
+  const [verb = '', ...names] = options.operands
   const query = queries.get(verb)
   if (!query) {
     return yield* refuse(
@@ -103,7 +111,7 @@ export function* aptCache(process: Process): Task<number> {
   }
   if (verb === 'list') yield* process.print('Listing... Done\n')
   for (const name of names.length === 0 && verb === 'list' ? kubernetesPackages : names) {
-    if (isKubernetesPackage(name)) yield* process.print(query(process, name))
+    if (isKubernetesPackage(name)) yield* process.print(query({ files, args, options }, name))
     else
       yield* refuse(
         process,
@@ -119,7 +127,9 @@ export function* aptCache(process: Process): Task<number> {
 
 export function* aptMark(process: Process): Task<number> {
   const { files } = process
-  const [verb, ...names] = operandsOf(process)
+  const options = yield* parseKnownOptions(process, { short: 'q', redundant: 'q' })
+  if (typeof options === 'number') return options
+  const [verb, ...names] = options.operands
   if (verb === 'showhold') {
     const held = readInstalled(files).filter(({ isHeld }) => isHeld)
     yield* process.print(held.map(({ name }) => `${name}\n`).join(''))

@@ -100,7 +100,7 @@ const ps: Command = {
       'resolve-image-path': 'r',
       verbose: 'v',
     },
-    unsimulated: 'v',
+    ignored: 'v',
     usage: '[command options]',
   },
   *run(call) {
@@ -219,7 +219,7 @@ const rm: Command = {
   rules: {
     short: 'afk',
     long: { all: 'a', force: 'f', 'keep-logs': 'k' },
-    unsimulated: 'k',
+    ignored: 'k',
     usage: '[command options] CONTAINER-ID [CONTAINER-ID...]',
   },
   *run(call) {

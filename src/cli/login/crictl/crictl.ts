@@ -1,7 +1,7 @@
 // The `crictl` program, after cmd/crictl/main.go in kubernetes-sigs/cri-tools. It uses urfave/cli,
 // whose syntax and messages differ from cobra's.
 
-import { ignoredOptions, optionNames } from '../../../api/machinery/not-simulated'
+import { optionNames, unreadGap } from '../../../api/machinery/not-simulated'
 import { majorMinor } from '../../../api/machinery/releases'
 import { type Cri, criServiceName, validateEndpoint } from '../../../node/runtime/cri'
 import type { ProcessEnv } from '../../../sim/process'
@@ -9,7 +9,7 @@ import type { Task } from '../../../sim/task'
 import { bytesOf, textOf } from '../../../std/bytes'
 import { refusedGap } from '../../../std/gap'
 import { Options, parseOptionsInto } from '../../../userland/shell/getopt'
-import { type OptionRules, unsimulatedSpellings } from '../../../userland/shell/options'
+import type { OptionRules } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
 import { CliFailure, exitCodeOf } from '../../cobra/failure'
 import { type Command, printLines, printObject } from './call'
@@ -30,7 +30,7 @@ const globalRules: OptionRules = {
     timeout: 't',
     version: 'v',
   },
-  unsimulated: 'D',
+  ignored: 'D',
   redundant: 't',
   usage: '[global options] command [command options]',
 }
@@ -104,7 +104,7 @@ function* parseFlags(process: Process, rules: OptionRules, args: readonly string
     const reason = error.includes('requires') ? 'needs an argument' : 'provided but not defined'
     throw new CliFailure(`flag ${reason}: -${/: ([^=]*)/.exec(error)?.[1]}`)
   }
-  const gap = ignoredOptions(unsimulatedSpellings(options, rules))
+  const gap = unreadGap(options.entries, rules)
   if (gap) yield* process.errors.write(`WARN[0000] ${process.computer.recordGap(gap)}\n`)
   return options
 }

@@ -40,7 +40,7 @@ const images: Command = {
   rules: {
     short: 'f:o:qv',
     long: { digests: '', filter: 'f', 'no-trunc': '', output: 'o', quiet: 'q', verbose: 'v' },
-    unsimulated: 'f v',
+    ignored: 'f v',
     usage: '[command options] [REPOSITORY[:TAG]]',
   },
   *run(call) {
@@ -84,7 +84,7 @@ const pull: Command = {
   rules: {
     short: 'u:',
     long: { auth: ':', creds: ':', username: 'u' },
-    unsimulated: 'auth creds u',
+    ignored: 'auth creds u',
     usage: '[command options] NAME[:TAG|@DIGEST]',
   },
   *run({ process, cri, options }) {

@@ -74,7 +74,7 @@ const pods: Command = {
   rules: {
     short: `${filters.short}v`,
     long: { ...filters.long, id: ':', 'no-trunc': '', verbose: 'v' },
-    unsimulated: 'v',
+    ignored: 'v',
     usage: '[command options]',
   },
   *run(call) {

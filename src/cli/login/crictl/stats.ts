@@ -9,7 +9,7 @@ export const stats: Command = {
   rules: {
     short: 'ao:p:s:w',
     long: { all: 'a', id: ':', label: ':', output: 'o', pod: 'p', seconds: 's', watch: 'w' },
-    unsimulated: 'a o w',
+    ignored: 'a o w',
     operandsMax: 1,
     usage: '[command options] [ID]',
   },

@@ -50,7 +50,7 @@ const logs: Command = {
       tail: ':',
       timestamps: 't',
     },
-    unsimulated: 'r s',
+    ignored: 'r s',
     usage: '[command options] CONTAINER-ID',
   },
   *run(call) {
@@ -117,7 +117,7 @@ const exec: Command = {
   rules: {
     short: '+ist',
     long: { interactive: 'i', sync: 's', timeout: ':', tty: 't' },
-    unsimulated: 'timeout',
+    ignored: 'timeout',
     redundant: 's',
     usage: '[command options] CONTAINER-ID COMMAND [ARG...]',
   },

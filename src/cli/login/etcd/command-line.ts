@@ -1,17 +1,18 @@
 // The command lines of `etcdctl` and `etcdutl`, with the help and exit codes of etcd's `cobrautl`.
 
-import { optionNames } from '../../../api/machinery/not-simulated'
+import { type UnreadOptions, unreadGap } from '../../../api/machinery/not-simulated'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
 import { refusedGap } from '../../../std/gap'
 import type { Flag, Flags } from '../../../std/pflag/flags'
 import { setFlag } from '../../../std/pflag/parse'
-import { reportUnsimulated } from '../../../userland/shell/options'
+import { reportGap } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
 import { type Command as CobraCommand, type CommandTable, commandTree } from '../../cobra/command'
 import { type Cli, parseCommandLine, unknownCommandMessage } from '../../cobra/dispatch'
 import { CliFailure, exitCodeOf } from '../../cobra/failure'
+import { changedFlags } from '../../cobra/flag-gaps'
 import type { MachineCall } from '../machine-call'
 
 export const etcdVersion = '3.6.8'
@@ -33,8 +34,8 @@ export interface Tool {
 }
 
 /** The flags of both tools that no command reads. */
-export const unreadFlags = {
-  unsimulated: 'debug dial-timeout initial-memory-map-size keepalive-time keepalive-timeout',
+export const unreadFlags: UnreadOptions = {
+  ignored: 'debug dial-timeout initial-memory-map-size keepalive-time keepalive-timeout',
   redundant: 'insecure-transport physical range',
 }
 
@@ -71,11 +72,8 @@ function* runTool(env: ProcessEnv, process: Process, tool: Tool): Task<unknown> 
     return yield* process.print(usageOf(tool, path, command.flags))
   }
   if (tool.name === 'etcdctl') addVariables(flags, process.variables, tool.globalFlags)
-  const ignored = optionNames(unreadFlags.unsimulated).filter((name) => !flags.isDefault(name))
-  yield* reportUnsimulated(
-    process,
-    ignored.map((name) => `--${name}`),
-  )
+  const gap = unreadGap(changedFlags(flags), unreadFlags)
+  if (gap) yield* reportGap(process, gap)
   return yield* command.run({ env, process, flags, operands: flags.operands })
 }
 

@@ -51,7 +51,7 @@ export function ipset(env: ProcessEnv, podRange: string): Program {
     }
     yield* reportUnsimulated(
       process,
-      args.filter((arg) => /^-(o|output|s|sorted|r|resolve|f|file)$/.test(arg)),
+      args.filter((arg) => arg !== command && /^-(?!(n|name|t|terse|q|quiet)$)/.test(arg)),
     )
     const isNamesOnly = args.some((arg) => /^(-n|-name)$/.test(arg))
     const isTerse = args.some((arg) => /^(-t|-terse)$/.test(arg))

@@ -1,17 +1,18 @@
 // The `kubeadm` program, with a subset of the subcommands of `NewKubeadmCommand` in
 // cmd/kubeadm/app/cmd.
 
-import { optionNames } from '../../../api/machinery/not-simulated'
+import { optionNames, unreadGap } from '../../../api/machinery/not-simulated'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { bytesOf } from '../../../std/bytes'
 import { refusedGap } from '../../../std/gap'
 import { defineFlags } from '../../../std/pflag/flags'
-import { reportUnsimulated } from '../../../userland/shell/options'
+import { reportGap } from '../../../userland/shell/options'
 import type { Process, Program } from '../../../userland/shell/process'
 import { type Command, type CommandTable, commandTree } from '../../cobra/command'
 import { type Cli, type FoundCommand, parseCommandLine } from '../../cobra/dispatch'
 import { CliFailure, exitCodeOf } from '../../cobra/failure'
+import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import type { KubeadmCall, KubeadmHost } from './call'
 import { checkExpiration, printUserKubeconfig, renewCertificates } from './certificates'
 import { localConfiguration, readDocuments } from './configuration-file'
@@ -23,7 +24,7 @@ import { join } from './join'
 import { loadJoinCall, printJoinDefaults } from './node-configuration'
 import { ignoredChecks, pullImage } from './preflight'
 import { reset } from './reset'
-import { isUnsimulatedCommand, isUnsimulatedFlag } from './support'
+import { isUnsimulatedCommand, unreadFlagsOf } from './support'
 import { runCreateToken, runDeleteTokens, runGenerateToken, runListTokens } from './tokens'
 import { applyUpgrade, upgradeNode } from './upgrade'
 import { planUpgrade } from './upgrade-plan'
@@ -98,7 +99,7 @@ function assertSimulated(path: string): void {
 
 const cli: Cli<Command<KubeadmCall>> = {
   root: commandTree('kubeadm', commands),
-  globalFlags: defineFlags({ string: 'v|v' }),
+  globalFlags: defineUnreadFlags({ ignored: 'v|v=' }),
   describeUnknownCommand(word, { path }) {
     assertSimulated(`${path} ${word}`)
     return `unknown command "${word}" for "${path}"\n${usage}`
@@ -106,8 +107,8 @@ const cli: Cli<Command<KubeadmCall>> = {
   describeFlagError({ message, unknownFlag }, found) {
     assertSimulated(`${found.path} ${found.firstOperand}`)
     if (!unknownFlag) return message
-    if (!isUnsimulatedFlag(found.path, unknownFlag)) return `${message}\n${helpOf(found)}`
-    throw new CliFailure(refusedGap('option', unknownFlag))
+    const given = { name: unknownFlag.replace(/^-+/, ''), spelling: unknownFlag }
+    return unreadGap([given], unreadFlagsOf(found.path)) ?? `${message}\n${helpOf(found)}`
   },
 }
 
@@ -131,7 +132,7 @@ function* run(env: ProcessEnv, host: KubeadmHost, process: Process): Task<unknow
   if (!command.run) throw new CliFailure(`missing subcommand\n${usage}`)
   const { operands } = flags
   assertSimulated(`${path} ${operands[0]}`)
-  yield* reportUnsimulated(process, flags.has('v') ? ['--v'] : [])
+  if (found.gap) yield* reportGap(process, found.gap)
   const documents = yield* readDocuments(process.files, flags.get('config'))
   const call = { env, process, host, operands, flags, documents }
   // An invalid list fails before the first phase.

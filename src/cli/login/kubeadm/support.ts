@@ -1,5 +1,5 @@
 // The subcommands and flags of the real kubeadm that are refused here.
-import { optionNames } from '../../../api/machinery/not-simulated'
+import type { UnreadOptions } from '../../../api/machinery/not-simulated'
 
 const commands = new Set([
   'alpha',
@@ -44,9 +44,9 @@ const flagsByCommand = {
 export const isUnsimulatedCommand = (path: string): boolean =>
   commands.has(path.slice('kubeadm '.length))
 
-export const isUnsimulatedFlag = (path: string, flag: string): boolean =>
-  Object.entries(flagsByCommand).some(
-    ([command, flags]) =>
-      path.startsWith(`kubeadm ${command}`.trim()) &&
-      optionNames(flags).includes(flag.replace(/^-+/, '')),
-  )
+/** Returns the real flags of a command that it doesn't define here. */
+export const unreadFlagsOf = (path: string): UnreadOptions => ({
+  refused: Object.entries(flagsByCommand)
+    .flatMap(([command, flags]) => (path.startsWith(`kubeadm ${command}`.trim()) ? flags : []))
+    .join(' '),
+})

@@ -5,7 +5,7 @@ import type { ProcessEnv } from '../../../sim/process'
 import { formatIpv4, parseCidr } from '../../../std/ipv4'
 import { defaultDevice } from '../../../userland/net/network'
 import type { Program } from '../../../userland/shell/process'
-import { printRoutes } from '../../../userland/shell/programs/network/links'
+import { printRoutes, reportIpOptions } from '../../../userland/shell/programs/network/links'
 
 /** The number of addresses in a node's pod CIDR, assuming the default mask size of /24. */
 const nodeCidrSize = 256
@@ -44,6 +44,7 @@ export function ip(env: ProcessEnv, { podRange, gateway, ipv6 }: RouteOptions): 
     if (!routePattern.test(object) || !/^(s|sh|show|ls|list|get)$/.test(verb)) {
       return yield* (programs.ip as Program)(process)
     }
+    yield* reportIpOptions(process)
     const ownIp = env.self.ip
     const routes = routesOn(kernelNetwork(env.host), ownIp)
     if (ipv6 && (process.args.includes('-6') || destination.includes(':'))) {

@@ -34,7 +34,7 @@ export function powerCommand(env: ProcessEnv, action: PowerAction): Program {
     const rules = {
       short: 'f',
       long: { force: 'f' },
-      unsimulated: 'f',
+      ignored: 'f',
       operandsMax: 0,
       usage: '[OPTIONS...]',
     }

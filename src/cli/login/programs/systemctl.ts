@@ -53,7 +53,7 @@ const rules: OptionRules = {
     type: 't',
     value: '',
   },
-  unsimulated: 'f no-block runtime',
+  ignored: 'f no-block runtime',
   redundant: 'l no-pager system',
   usage: '[OPTIONS...] COMMAND [UNIT...]',
 }

@@ -78,11 +78,31 @@ export function setTag({ host }: DockerCall, tag: ImageTag): void {
   if (error) throw new CliFailure(`Error: ${error}`)
 }
 
+/** The operands in the usage lines of Docker's commands. The others take containers. */
+const usages: { readonly [command: string]: string } = {
+  'docker buildx build': '[OPTIONS] PATH | URL | -',
+  'docker exec': '[OPTIONS] CONTAINER COMMAND [ARG...]',
+  'docker inspect': '[OPTIONS] NAME|ID [NAME|ID...]',
+  'docker pull': '[OPTIONS] NAME[:TAG|@DIGEST]',
+  'docker push': '[OPTIONS] NAME[:TAG]',
+  'docker rmi': '[OPTIONS] IMAGE [IMAGE...]',
+  'docker tag': 'SOURCE_IMAGE[:TAG] TARGET_IMAGE[:TAG]',
+}
+
+/** Returns the error for a wrong number of operands. `wanted` is `1 argument` or `at least 2 arguments`. */
+export function operandsFailure(command: string, wanted: string): CliFailure {
+  const [program] = command.split(' ')
+  const message = `${program}: '${command}' requires ${wanted}`
+  if (program !== 'docker') return new CliFailure(message)
+  const usage = `Usage:  ${command} ${usages[command] ?? '[OPTIONS] CONTAINER [CONTAINER...]'}`
+  const hint = `${wanted.startsWith('at least') ? 'See' : 'Run'} '${command} --help' for more information`
+  return new CliFailure([message, usage, hint].join('\n\n'))
+}
+
 /** Returns the operands: `count` of them, or by default at least one. */
 export function operandsOf({ flags: { operands } }: DockerCall, command: string, count?: number) {
   if (count ? operands.length === count : operands.length > 0) return operands
-  const wanted = `${count ?? 'at least 1'} argument${count === 2 ? 's' : ''}`
-  throw new CliFailure(`${command.split(' ')[0]}: '${command}' requires ${wanted}`)
+  throw operandsFailure(command, `${count ?? 'at least 1'} argument${count === 2 ? 's' : ''}`)
 }
 
 /** Throws, with `prefix` before the reason, unless `image` is a valid reference. */

@@ -13,7 +13,15 @@ import { CliFailure } from '../../cobra/failure'
 import { goTemplatePrinter } from '../../kubectl/printers/go-template'
 import { pollInterval } from '../installer/poll'
 import { missingSubcommand } from '../missing-subcommands'
-import { type DockerCall, daemonError, daemonOf, operandsOf, printStatus, printTable } from './call'
+import {
+  type DockerCall,
+  daemonError,
+  daemonOf,
+  operandsFailure,
+  operandsOf,
+  printStatus,
+  printTable,
+} from './call'
 import type { NodeContainer } from './host'
 
 const addressTemplate = '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}'
@@ -103,8 +111,7 @@ function* kill({ host }: DockerCall, container: NodeContainer): Task<void> {
 function* exec(call: DockerCall): Task<number> {
   const { process, flags } = call
   const [reference = '', program, ...args] = flags.operands
-  if (program === undefined)
-    throw new CliFailure("docker: 'docker exec' requires at least 2 arguments")
+  if (program === undefined) throw operandsFailure('docker exec', 'at least 2 arguments')
   const container = find(call, reference)
   if (!isRunning(container)) throw new CliFailure(`${daemonError} ${notRunning(container)}`)
   if (container.name !== container.machine.id)

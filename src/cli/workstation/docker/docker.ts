@@ -5,7 +5,7 @@ import type { Task } from '../../../sim/task'
 import type { Gap } from '../../../std/gap'
 import { defineFlags } from '../../../std/pflag/flags'
 import type { CommandTable } from '../../cobra/command'
-import { ignoredFlags, withHandling } from '../../cobra/flag-gaps'
+import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import { build } from './build'
 import { type DockerCall, daemonOf, imageTool, operandsOf, printStatus } from './call'
 import { containerCommands } from './containers'
@@ -35,20 +35,21 @@ const buildCommand = {
       bool: 'force-rm load no-cache push q|quiet rm',
       string: 'f|file target',
     }),
-    ...ignoredFlags({
-      array: 'cache-from label',
-      bool: 'pull',
-      string: 'network platform progress provenance',
+    ...defineUnreadFlags({
+      ignored: 'cache-from= label= pull network= platform= progress= provenance=',
     }),
   ],
 }
-const transferFlags = [...defineFlags({ bool: 'q|quiet' }), ...ignoredFlags({ string: 'platform' })]
+const transferFlags = [
+  ...defineFlags({ bool: 'q|quiet' }),
+  ...defineUnreadFlags({ ignored: 'platform=' }),
+]
 const listCommand = {
   run: list,
   flags: [
     ...defineFlags({ bool: 'a|all q|quiet' }),
-    ...ignoredFlags({ bool: 'digests no-trunc', string: 'format' }),
-    ...withHandling('refused', defineFlags({ string: 'f|filter' })),
+    ...defineUnreadFlags({ ignored: 'digests no-trunc format=' }),
+    ...defineUnreadFlags({ refused: 'f|filter=' }),
   ],
 }
 const removeCommand = { run: remove, flags: defineFlags({ bool: 'f|force' }) }
@@ -83,7 +84,7 @@ const commands: CommandTable<DockerCall> = {
   },
   logout: { run: ({ process }) => process.print('No credentials are stored here.\n') },
   rmi: removeCommand,
-  version: { run: version, flags: ignoredFlags({ string: 'f|format' }) },
+  version: { run: version, flags: defineUnreadFlags({ ignored: 'f|format=' }) },
 }
 
 const forImages = imageTool('docker', { usage, commands })

@@ -5,7 +5,7 @@ import type { Task } from '../../../sim/task'
 import { refusedGap } from '../../../std/gap'
 import { defineFlags } from '../../../std/pflag/flags'
 import { CliFailure } from '../../cobra/failure'
-import { ignoredFlags } from '../../cobra/flag-gaps'
+import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import { build } from './build'
 import {
   checkReference,
@@ -34,10 +34,10 @@ export const minikubeImage = imageTool('minikube image', {
       run: load,
       flags: [
         ...defineFlags({ bool: 'daemon overwrite=true' }),
-        ...ignoredFlags({ bool: 'pull remote' }),
+        ...defineUnreadFlags({ ignored: 'pull remote' }),
       ],
     },
-    ls: { run: list, aliases: ['list'], flags: ignoredFlags({ string: 'format' }) },
+    ls: { run: list, aliases: ['list'], flags: defineUnreadFlags({ ignored: 'format=' }) },
     rm: { run: remove, aliases: ['remove', 'unload'] },
   },
 })
@@ -47,7 +47,7 @@ export const minikubeDockerEnv = imageTool('minikube docker-env', {
   commands: {
     '': {
       run: dockerEnv,
-      flags: [...defineFlags({ bool: 'u|unset' }), ...ignoredFlags({ string: 'shell=bash' })],
+      flags: [...defineFlags({ bool: 'u|unset' }), ...defineUnreadFlags({ ignored: 'shell=bash' })],
     },
   },
 })

@@ -9,7 +9,7 @@ import type { Process, Program } from '../../../userland/shell/process'
 import { type Command, commandTree } from '../../cobra/command'
 import { type Cli, commandLineGap, parseCommandLine } from '../../cobra/dispatch'
 import { CliFailure, exitCodeOf } from '../../cobra/failure'
-import { ignoredFlags } from '../../cobra/flag-gaps'
+import { defineUnreadFlags } from '../../cobra/flag-gaps'
 import { kindLoad } from '../docker/node-images'
 import type { InstallerCall, InstallerHost } from '../installer/host'
 import { updateKubeconfig } from '../installer/kubeconfig'
@@ -27,7 +27,7 @@ const usage = `This is Kubarium's simulation of kind. It acts on the running clu
 `
 
 const clusterFlags = defineFlags({ string: 'kubeconfig n|name' })
-const kubeconfigFlags = [...clusterFlags, ...ignoredFlags({ bool: 'internal' })]
+const kubeconfigFlags = [...clusterFlags, ...defineUnreadFlags({ ignored: 'internal' })]
 
 const kind: Cli<Command<InstallerCall>> = {
   root: commandTree<InstallerCall>('kind', {
@@ -37,7 +37,7 @@ const kind: Cli<Command<InstallerCall>> = {
         ...clusterFlags,
         // `--wait` needs no notice, because the command always waits until the nodes are Ready.
         ...defineFlags({ duration: 'wait', string: 'config' }),
-        ...ignoredFlags({ bool: 'retain', string: 'image' }),
+        ...defineUnreadFlags({ ignored: 'retain image=' }),
       ],
     },
     'delete cluster': { run: (call) => remove(call, nameOf(call)), flags: clusterFlags },
@@ -57,7 +57,10 @@ const kind: Cli<Command<InstallerCall>> = {
       run: ({ process }) => process.print("kind version: none, this is Kubarium's simulation\n"),
     },
   }),
-  globalFlags: [...defineFlags({ bool: 'q|quiet' }), ...ignoredFlags({ int: 'v|verbosity' })],
+  globalFlags: [
+    ...defineFlags({ bool: 'q|quiet' }),
+    ...defineUnreadFlags({ ignored: 'v|verbosity=0' }),
+  ],
   describeUnknownCommand: refuseSubcommand,
 }
 

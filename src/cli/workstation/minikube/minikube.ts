@@ -16,7 +16,7 @@ import {
   unknownCommandMessage,
 } from '../../cobra/dispatch'
 import { exitCodeOf } from '../../cobra/failure'
-import { ignoredFlags, unknownFlagGap } from '../../cobra/flag-gaps'
+import { defineUnreadFlags, unknownFlagGap } from '../../cobra/flag-gaps'
 import { minikubeDockerEnv, minikubeImage } from '../docker/node-images'
 import { existingCluster } from '../installer/lifecycle'
 import { kubectlAlias } from '../kubectl-alias'
@@ -81,16 +81,16 @@ const commands: CommandTable<MinikubeCall> = {
     run: service,
     flags: [
       ...defineFlags({ bool: 'all https url', string: 'n|namespace' }),
-      ...ignoredFlags({ string: 'format interval wait' }),
+      ...defineUnreadFlags({ ignored: 'format= interval= wait=' }),
     ],
   },
   ssh: { run: ssh, flags: nodeFlag, flagParsing: 'leading' },
   start: { run: start, flagParsing: 'none' },
   status: {
     run: status,
-    flags: [...nodeFlag, ...ignoredFlags({ string: 'f|format o|output=text' })],
+    flags: [...nodeFlag, ...defineUnreadFlags({ ignored: 'f|format= o|output=text' })],
   },
-  tunnel: { run: tunnel, flags: ignoredFlags({ bool: 'c|cleanup', string: 'bind-address' }) },
+  tunnel: { run: tunnel, flags: defineUnreadFlags({ ignored: 'c|cleanup bind-address=' }) },
   version: { run: version, flagParsing: 'none' },
 }
 
@@ -98,7 +98,7 @@ const commands: CommandTable<MinikubeCall> = {
 const profileCommands: CommandTable<MinikubeCall> = {
   delete: {
     run: remove,
-    flags: [...defineFlags({ bool: 'all' }), ...ignoredFlags({ bool: 'purge' })],
+    flags: [...defineFlags({ bool: 'all' }), ...defineUnreadFlags({ ignored: 'purge' })],
   },
   profile: { run: showProfile },
   stop: { run: stop, flags: defineFlags({ bool: 'all keep-context-active' }) },
@@ -110,7 +110,7 @@ const needProfile = [...needRunningCluster, 'node', 'status', 'stop', 'update-co
 
 const minikube: Cli<Command<MinikubeCall>> = {
   root: commandTree('minikube', commands),
-  globalFlags: ignoredFlags({ bool: 'alsologtostderr' }),
+  globalFlags: defineUnreadFlags({ ignored: 'alsologtostderr' }),
   describeUnknownCommand: (word, { path, command }) =>
     subcommandGap(path, word) ?? unknownCommandMessage(command, word),
   describeFlagError: unknownFlagGap,

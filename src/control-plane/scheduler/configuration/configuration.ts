@@ -102,7 +102,7 @@ function unsimulatedFields(file: Configuration): string[] {
     given.push([`${name}Args`, args])
     for (const [field, value] of Object.entries(args)) given.push([`${name}Args.${field}`, value])
   }
-  const exempt = optionEntries(schedulerFieldSupport.unsimulated)
+  const exempt = optionEntries(schedulerFieldSupport.ignored)
   return given.flatMap(([path, value]) =>
     exempt.get(path)?.includes(JSON.stringify(value)) === false ? path : [],
   )

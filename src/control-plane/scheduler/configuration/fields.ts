@@ -16,7 +16,7 @@ export const schedulerFieldSupport: SupportTable = {
     clientConnection.acceptContentTypes clientConnection.contentType delayCacheUntilActive
     parallelism
   `,
-  unsimulated: `
+  ignored: `
     enableContentionProfiling=false enableProfiling=false extenders DefaultPreemptionArgs
     DynamicResourcesArgs InterPodAffinityArgs.hardPodAffinityWeight=1
     NodeResourcesBalancedAllocationArgs VolumeBindingArgs

@@ -1,11 +1,15 @@
 import { Future } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
+import { ignoredGap } from '../../../std/gap'
 import type { HttpResponse } from '../../net/network'
+import { parseKnownOptions, reportGap } from '../../shell/options'
 import type { Program } from '../../shell/process'
 import { fileServer } from '../servers/file-server'
 import { Server, simulateStartup } from '../servers/server'
 import { caddyfileGaps } from './support'
+
+const table = { short: 'a:c:', long: { adapter: 'a', config: 'c' }, ignored: 'a=caddyfile' }
 
 interface Site {
   readonly port: number
@@ -46,13 +50,17 @@ function parseCaddyfile(text: string): readonly Site[] {
 /** Creates the `caddy` program: a web server that is configured by a Caddyfile. */
 export function caddyOf(version: string): Program {
   return function* (process) {
-    const { args, files, computer } = process
-    if (args[1] === 'version') {
+    const { files, computer } = process
+    const options = yield* parseKnownOptions(process, table)
+    if (typeof options === 'number') return options
+    const [command = 'run'] = options.operands
+    if (command === 'version') {
       yield* process.print(`v${version}\n`)
       return 0
     }
-    const path = args[args.indexOf('--config') + 1] ?? '/etc/caddy/Caddyfile'
-    const read = files.read(args.includes('--config') ? path : '/etc/caddy/Caddyfile')
+    if (command !== 'run') yield* reportGap(process, ignoredGap('program', `caddy ${command}`))
+    const path = options.value('c') ?? '/etc/caddy/Caddyfile'
+    const read = files.read(path)
     const log = (level: string, logger: string, text: string) => {
       const ts = (computer.now() / 1_000_000).toFixed(6)
       return `${JSON.stringify({ level, ts: Number(ts), logger, msg: text })}\n`

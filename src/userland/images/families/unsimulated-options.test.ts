@@ -112,3 +112,18 @@ it('getent and telnet have a notice for a flag, and skip its value', () => {
   const telnet = container('library/busybox:1.37').run('telnet -l ada 127.0.0.1 1')
   expect(telnet.stderr).toMatch(/doesn't simulate -l, so.*Connection refused/s)
 })
+
+it.each([
+  ['library/postgres:17', 'psql -XAt --zzz -c select', '--zzz'],
+  ['library/postgres:17', 'pg_isready -q -t 1 -Z', '-Z'],
+  ['library/mysql:8.4', 'mysql -uroot -Ne select --vertical', '--vertical'],
+  ['library/mysql:8.4', 'mysqladmin --wait=5 ping', '--wait'],
+  ['library/redis:8', 'redis-cli --scan', '--scan'],
+  ['library/mongo:8', 'mongosh --quiet --tls', '--tls'],
+  ['library/caddy:2', 'caddy version --watch', '--watch'],
+  ['library/alpine:3.22', 'apk --allow-untrusted', '--allow-untrusted'],
+  ['library/busybox:1.37', 'traceroute -m 3', '-m'],
+  ['nicolaka/netshoot:latest', 'host -a', '-a'],
+])('in %s, %s has a notice for %s', (image, line, name) => {
+  expect(container(image).run(line).stderr).toContain(`doesn't simulate ${name}, so it has`)
+})

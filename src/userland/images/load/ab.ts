@@ -5,7 +5,7 @@ import { headerOf, networkErrorMessages } from '../../net/network'
 import { formatHttpResponse } from '../../net/raw-http'
 import { parseUrl } from '../../net/url'
 import { Options, parseOptionsInto } from '../../shell/getopt'
-import { reportUnsimulated, unsimulatedSpellings } from '../../shell/options'
+import { reportUnread } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { Latencies } from './latencies'
 import { fail, fork, type Load, limitWorkers, sendLoad } from './sender'
@@ -13,7 +13,7 @@ import { fail, fork, type Load, limitWorkers, sendLoad } from './sender'
 const rules = {
   short: '+n:c:t:s:H:m:p:T:krqlVb:B:u:v:x:y:z:C:A:P:X:g:e:Z:f:E:widSIh',
   usage: 'Usage: ab [options] [http[s]://]hostname[:port]/path',
-  unsimulated: 'b B u v x y z C A P X g e Z f E w i d S I h',
+  ignored: 'b B u v x y z C A P X g e Z f E w i d S I h',
 }
 const banner = `This is ApacheBench, Version 2.3\nCopyright 1996 Adam Twiss, Zeus Technology Ltd, http://www.zeustech.net/\nLicensed to The Apache Software Foundation, http://www.apache.org/\n\n`
 const tooConcurrent = 'Cannot use concurrency level greater than total number of requests'
@@ -47,7 +47,7 @@ export function* ab(process: Process): Task<number> {
   if (!url) return yield* refuse('invalid URL')
   if (concurrency < 1) return yield* refuse('Invalid Concurrency [Range 0..20000]')
   if (concurrency > count) return yield* refuse(tooConcurrent)
-  yield* reportUnsimulated(process, unsimulatedSpellings(options, rules))
+  yield* reportUnread(process, options, rules)
   const workers = yield* limitWorkers(process, concurrency)
   const type = data ? [`Content-Type: ${options.value('T') ?? 'text/plain'}`] : []
   const headers = ['User-Agent: ApacheBench/2.3', 'Accept: */*', ...type, ...options.values('H')]

@@ -2,7 +2,7 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
 import { errorText } from '../../files/errno'
-import { reportUnsimulated } from '../../shell/options'
+import { parseKnownOptions, reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { readAll } from '../../shell/streams'
 import { readText } from '../servers/data-files'
@@ -167,29 +167,41 @@ function splitStatements(code: string): readonly string[] {
   return statements.map((statement) => statement.trim()).filter(Boolean)
 }
 
+const shellOptions = {
+  short: 'p:u:',
+  long: {
+    authenticationDatabase: ':',
+    eval: ':',
+    host: ':',
+    norc: '',
+    password: 'p',
+    port: ':',
+    quiet: '',
+    username: 'u',
+    version: '',
+  },
+  redundant: 'authenticationDatabase norc quiet',
+}
+
 /** The MongoDB shell: sends each line to the server and prints the reply. */
 export function* mongosh(process: Process): Task<number> {
-  const args = splitFlags(process.args.slice(1))
-  const flagValue = (...names: readonly string[]) => {
-    const index = args.findIndex((arg) => names.includes(arg))
-    return index < 0 ? undefined : args[index + 1]
-  }
-  if (args.includes('--version')) {
+  const options = yield* parseKnownOptions(process, shellOptions)
+  if (typeof options === 'number') return options
+  if (options.has('version')) {
     yield* process.print('2.5.9\n')
     return 0
   }
-  const flags = /^(--host|--port|-u|--username|-p|--password|--eval|--authenticationDatabase)$/
-  const words = args.filter((arg, i) => !arg.startsWith('-') && !flags.test(args[i - 1] ?? ''))
+  const words = options.operands
   const script = words.find((word) => word.endsWith('.js'))
   const url = words.find((word) => word !== script) ?? ''
   // A single word is a database, and `--host` may start with the name of a replica set.
   const fromUrl = parseConnectionString(/[:/.]/.test(url) ? url : `/${url}`)
-  const fromFlag = parseConnectionString(flagValue('--host')?.replace(/^[\w-]+\//, '') ?? '')
-  const { host, port: hostPort } = flagValue('--host') === undefined ? fromUrl : fromFlag
-  const port = Number(flagValue('--port') ?? hostPort)
-  const user = flagValue('-u', '--username') ?? fromUrl.user
-  const password = flagValue('-p', '--password') ?? fromUrl.password
-  const path = (flagValue('--host') ?? host).replace(/%2F/gi, '/')
+  const fromFlag = parseConnectionString(options.value('host')?.replace(/^[\w-]+\//, '') ?? '')
+  const { host, port: hostPort } = options.value('host') === undefined ? fromUrl : fromFlag
+  const port = Number(options.value('port') ?? hostPort)
+  const user = options.value('u') ?? fromUrl.user
+  const password = options.value('p') ?? fromUrl.password
+  const path = (options.value('host') ?? host).replace(/%2F/gi, '/')
   const target = findEndpoint(process, path.startsWith('/') ? path : undefined, { host, port })
   if (!target.ok) {
     yield* process.errors.write(`MongoNetworkError: connect ${target.error} ${path}\n`)
@@ -242,7 +254,7 @@ export function* mongosh(process: Process): Task<number> {
     yield* process.print('text' in reply ? reply.text : `${formatShellValue(reply.value)}\n`)
     return true
   }
-  const code = flagValue('--eval') ?? (script && readText(process.files, script))
+  const code = options.value('eval') ?? (script && readText(process.files, script))
   if (code !== undefined) {
     // With `--eval`, mongosh prints only the value of the last statement.
     const statements = splitStatements(code)

@@ -2,6 +2,8 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { type Errno, errorNumber, errorText, type FileResult } from '../../files/errno'
 import type { Connection } from '../../net/connection'
+import type { Options } from '../../shell/getopt'
+import { parseKnownOptions } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { readAll } from '../../shell/streams'
 import { lastValueOf } from '../servers/config-files'
@@ -28,68 +30,52 @@ interface ClientOptions {
   forcesTable: boolean
 }
 
-function parseOptions(process: Process): ClientOptions & { readonly rest: readonly string[] } {
-  const { args, variables } = process
+const table = {
+  short: 'ABD:e:fh:NP:p::S:stu:V',
+  long: {
+    batch: 'B',
+    'connect-timeout': ':',
+    connect_timeout: ':',
+    database: 'D',
+    execute: 'e',
+    force: 'f',
+    host: 'h',
+    password: 'p',
+    port: 'P',
+    protocol: ':',
+    silent: 's',
+    'skip-column-names': 'N',
+    socket: 'S',
+    table: 't',
+    user: 'u',
+    version: 'V',
+  },
+  ignored: 'f',
+  redundant: 'A B connect-timeout connect_timeout',
+}
+
+/** Combines the command line with the option files and the variables. */
+function clientOptionsOf(process: Process, options: Options): ClientOptions {
+  const { variables } = process
   const settings = readOptions(process, 'client')
-  let protocol = lastValueOf(settings, 'protocol')
-  const options: ClientOptions = {
-    host: lastValueOf(settings, 'host') ?? variables.get('MYSQL_HOST') ?? '',
-    socket: undefined,
-    port: Number(variables.get('MYSQL_TCP_PORT')) || 3306,
-    user: 'root',
-    password: variables.get('MYSQL_PWD'),
-    database: '',
-    sql: undefined,
-    omitsColumnNames: false,
-    forcesTable: false,
+  const protocol = options.value('protocol') ?? lastValueOf(settings, 'protocol')
+  const given = options.value('h') ?? lastValueOf(settings, 'host') ?? variables.get('MYSQL_HOST')
+  const [host, path] = [given || 'localhost', options.value('S')]
+  const isTcp = protocol ? /^tcp$/i.test(protocol) : !path && portImpliesTcp(process)
+  return {
+    host,
+    socket: isTcp || host !== 'localhost' ? undefined : (path ?? clientSocketOf(process)),
+    port: Number(options.value('P') ?? (variables.get('MYSQL_TCP_PORT') || 3306)),
+    user: options.value('u') ?? 'root',
+    password:
+      options.values('p').at(-1) ??
+      variables.get('MYSQL_PWD') ??
+      (options.has('p') ? '' : undefined),
+    database: options.value('D') ?? options.operands[0] ?? '',
+    sql: options.value('e'),
+    omitsColumnNames: options.has('N') || options.has('s'),
+    forcesTable: options.has('t'),
   }
-  const positional: string[] = []
-  const rest = args.slice(1).toReversed()
-  for (let arg = rest.pop(); arg !== undefined; arg = rest.pop()) {
-    const [, long, value] = /^--([\w-]+)(?:=([\s\S]*))?$/.exec(arg) ?? []
-    const flag = long
-      ? {
-          host: 'h',
-          port: 'P',
-          socket: 'S',
-          user: 'u',
-          password: 'p',
-          database: 'D',
-          execute: 'e',
-          table: 't',
-          silent: 's',
-          'skip-column-names': 'N',
-        }[long]
-      : arg.startsWith('-')
-        ? arg[1]
-        : undefined
-    if (flag === undefined) {
-      if (!long) positional.push(arg)
-      else if (long === 'protocol') protocol = value ?? rest.pop()
-      else if (value === undefined && /^connect.timeout$/.test(long)) rest.pop()
-      continue
-    }
-    const attached = long ? value : arg.slice(2) || undefined
-    // Options without a value can be combined, as in `-Ne`.
-    if (!long && attached && 'tNsB'.includes(flag)) rest.push(`-${attached}`)
-    if (flag === 'p') options.password = attached ?? options.password ?? ''
-    else if (flag === 't') options.forcesTable = true
-    else if (flag === 'N' || flag === 's') options.omitsColumnNames = true
-    else if ('hPSuDe'.includes(flag)) {
-      const flagValue = attached ?? rest.pop() ?? ''
-      if (flag === 'h') options.host = flagValue
-      if (flag === 'P') options.port = Number(flagValue)
-      if (flag === 'S') options.socket = flagValue
-      if (flag === 'u') options.user = flagValue
-      if (flag === 'D') options.database = flagValue
-      if (flag === 'e') options.sql = flagValue
-    }
-  }
-  const host = options.host || 'localhost'
-  const isTcp = protocol ? /^tcp$/i.test(protocol) : !options.socket && portImpliesTcp(process)
-  const socket =
-    isTcp || host !== 'localhost' ? undefined : (options.socket ?? clientSocketOf(process))
-  return { ...options, host, socket, rest: positional }
 }
 
 /** MariaDB's client, which distributions install too, uses TCP if a flag names a port. */
@@ -107,18 +93,19 @@ const passwordWarning = (name: string) =>
 /** The `mysql` command-line client, which MariaDB ships as `mariadb`. */
 export function* mysqlClient(process: Process): Task<number> {
   const name = process.args[0]?.split('/').at(-1) ?? 'mysql'
-  if (/^(-V|--version)$/.test(process.args[1] ?? '')) {
+  const given = yield* parseKnownOptions(process, table)
+  if (typeof given === 'number') return given
+  if (given.has('V')) {
     yield* process.print(`${name}  Ver 8.4.3 for Linux on x86_64 (MySQL Community Server - GPL)\n`)
     return 0
   }
-  const options = parseOptions(process)
-  const database = options.database || options.rest[0] || ''
+  const options = clientOptionsOf(process, given)
   const hasPasswordArg = process.args.some((arg) => /^(-p.|--password=)/.test(arg))
   if (hasPasswordArg && name === 'mysql') yield* process.errors.write(passwordWarning(name))
   if (process.args.some((arg) => arg === '-p' || arg === '--password')) {
     options.password = (yield* promptForPassword(process, 'Enter password: ')) ?? options.password
   }
-  const client = new MysqlClient(process, { ...options, database })
+  const client = new MysqlClient(process, options)
   if (!(yield* client.query(''))) return 1
   if (options.sql !== undefined) return yield* client.execute(options.sql)
   if (!process.terminal) return yield* client.execute(yield* readAll(process.input))
@@ -292,7 +279,10 @@ function formatError(reason: SqlErrorReason, database: string, line: number): st
  * connections.
  */
 export function* mysqlAdmin(process: Process): Task<number> {
-  const { host, port, socket, rest } = parseOptions(process)
+  const options = yield* parseKnownOptions(process, table)
+  if (typeof options === 'number') return options
+  const { host, port, socket } = clientOptionsOf(process, options)
+  const [command = 'ping'] = options.operands
   const name = process.args[0]?.split('/').at(-1)
   const target = findEndpoint(process, socket, { host, port })
   const { network } = process.computer
@@ -308,7 +298,7 @@ export function* mysqlAdmin(process: Process): Task<number> {
     )
     return 1
   }
-  if (rest[0] === 'ping' || rest.length === 0) yield* process.print('mysqld is alive\n')
+  if (command === 'ping') yield* process.print('mysqld is alive\n')
   else yield* process.print('Uptime: 60  Threads: 2  Questions: 8  Slow queries: 0\n')
   return 0
 }

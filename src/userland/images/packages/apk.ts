@@ -2,7 +2,7 @@ import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
 import { ignoredGap } from '../../../std/gap'
-import { reportGap, reportUnsimulated } from '../../shell/options'
+import { parseKnownOptions, reportGap } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { assumedGap, printGap } from '../servers/gaps'
 import { packagePrograms, packageVersion, recordPackages } from './contents'
@@ -14,14 +14,29 @@ import { installPrograms } from './install'
 const busyboxApplet =
   /^(vi|less|nc|ip|ps|top|free|kill|pgrep|pkill|uptime|watch|w|arp|ifconfig|route|netstat|traceroute|tree|unzip)$/
 
+const table = {
+  short: 'qst:uUvX:',
+  long: {
+    'no-cache': '',
+    'no-progress': '',
+    quiet: 'q',
+    repository: 'X',
+    simulate: 's',
+    update: 'U',
+    'update-cache': 'U',
+    upgrade: 'u',
+    virtual: 't',
+  },
+  ignored: 's t X',
+  redundant: 'no-cache no-progress q u U v',
+}
+
 /** Alpine's package manager, `apk`. Installing a package adds only its best-known programs. */
 export function* apk(process: Process): Task<number> {
-  const { args, files, computer } = process
-  yield* reportUnsimulated(
-    process,
-    args.filter((arg) => /^--?(s|simulate|t|virtual|X|repository)$/.test(arg)),
-  )
-  const [verb, ...names] = args.slice(1).filter((arg) => !arg.startsWith('-'))
+  const { files, computer } = process
+  const options = yield* parseKnownOptions(process, table)
+  if (typeof options === 'number') return options
+  const [verb, ...names] = options.operands
   const release = textOf(
     (() => {
       const read = files.read('/etc/alpine-release')

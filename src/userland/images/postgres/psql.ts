@@ -5,7 +5,7 @@ import { seconds } from '../../../sim/time'
 import { guessedGap, ignoredGap, refusedGap } from '../../../std/gap'
 import { errorText } from '../../files/errno'
 import type { Connection } from '../../net/connection'
-import { reportGap, reportUnsimulated } from '../../shell/options'
+import { type OptionTable, parseKnownOptions, reportGap } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { newLineReader } from '../servers/lines'
 import { promptForPassword } from '../servers/password-prompt'
@@ -39,96 +39,77 @@ interface PsqlOptions {
   readonly commands: string[]
 }
 
+const connectionOptions = {
+  dbname: 'd',
+  host: 'h',
+  port: 'p',
+  quiet: 'q',
+  username: 'U',
+  version: 'V',
+}
+const psqlOptions: OptionTable = {
+  short: 'Ac:d:F:f:h:L:lo:P:p:qR:T:tU:Vv:WwXx',
+  long: {
+    ...connectionOptions,
+    command: 'c',
+    expanded: 'x',
+    file: 'f',
+    list: 'l',
+    'no-align': 'A',
+    'no-password': 'w',
+    'no-psqlrc': 'X',
+    password: 'W',
+    set: 'v',
+    'tuples-only': 't',
+    variable: 'v',
+  },
+  ignored: 'F L o P R T',
+  redundant: 'W w X',
+}
+const createdbOptions: OptionTable = {
+  short: 'D:E:h:l:O:p:T:U:VWw',
+  long: { host: 'h', owner: 'O', port: 'p', username: 'U', version: 'V' },
+  ignored: 'D E l O T',
+  redundant: 'W w',
+}
+const pgIsReadyOptions: OptionTable = {
+  short: 'd:h:p:qt:U:V',
+  long: { ...connectionOptions, timeout: 't' },
+}
+
 /**
- * Parses psql's arguments and its `PG*` environment variables. Undefined for `--version`, after
- * printing the version.
+ * Parses a client's arguments and its `PG*` environment variables. Returns an exit code instead after
+ * printing the version or an error.
  */
-function* parseOptions(
-  process: Process,
-  flagsWithValue = 'hpUdcfFPRTvoL',
-): Task<PsqlOptions | undefined> {
-  const { variables, args } = process
-  const user = variables.get('PGUSER') ?? (process.files.user.uid === 0 ? 'root' : 'postgres')
+function* parseOptions(process: Process, table: OptionTable): Task<PsqlOptions | number> {
+  const { variables, files } = process
+  const given = yield* parseKnownOptions(process, table)
+  if (typeof given === 'number') return given
+  if (given.has('V')) {
+    const version = variables.get('PG_VERSION')?.split('-')[0] ?? '17.6'
+    yield* process.print(`psql (PostgreSQL) ${version}\n`)
+    return 0
+  }
+  const commands = given.entries.flatMap(({ name, value = '' }) => {
+    if (name !== 'f') return name === 'c' ? value : name === 'l' ? '\\l' : []
+    const read = files.read(value)
+    return translateMetaCommands(read.ok ? read.value : '')
+  })
   const options: PsqlOptions = {
-    host: variables.get('PGHOST') ?? '',
-    port: Number(variables.get('PGPORT') ?? 5432),
-    user,
+    host: given.value('h') ?? variables.get('PGHOST') ?? '',
+    port: Number(given.value('p') ?? variables.get('PGPORT') ?? 5432),
+    user:
+      given.value('U') ?? variables.get('PGUSER') ?? (files.user.uid === 0 ? 'root' : 'postgres'),
     database: variables.get('PGDATABASE') ?? '',
     password: variables.get('PGPASSWORD'),
-    isTuplesOnly: false,
-    isUnaligned: false,
-    isExpanded: false,
-    isQuiet: false,
-    commands: [],
+    isTuplesOnly: given.has('t'),
+    isUnaligned: given.has('A'),
+    isExpanded: given.has('x'),
+    isQuiet: given.has('q'),
+    stopsOnError: given.values('v').some((one) => /^ON_ERROR_STOP=(1|on|true|yes)?$/i.test(one)),
+    commands,
   }
-  const shortFlagByName: { readonly [name: string]: string } = {
-    host: 'h',
-    port: 'p',
-    username: 'U',
-    dbname: 'd',
-    command: 'c',
-    file: 'f',
-    'tuples-only': 't',
-    'no-align': 'A',
-    quiet: 'q',
-    list: 'l',
-    expanded: 'x',
-    set: 'v',
-    variable: 'v',
-    timeout: 't',
-    owner: 'O',
-  }
-  const positional: string[] = []
-  const rest = args.slice(1).toReversed()
-  for (let arg = rest.pop(); arg !== undefined; arg = rest.pop()) {
-    const [, name, value] = /^--([\w-]+)(?:=([\s\S]*))?$/.exec(arg) ?? []
-    if (name === 'version' || arg === '-V') {
-      yield* process.print(
-        `psql (PostgreSQL) ${variables.get('PG_VERSION')?.split('-')[0] ?? '17.6'}\n`,
-      )
-      return undefined
-    }
-    const flags = name
-      ? (shortFlagByName[name] ?? '')
-      : arg.startsWith('-')
-        ? arg.slice(1)
-        : undefined
-    if (flags === undefined) {
-      positional.push(arg)
-      continue
-    }
-    if (
-      flags === '' &&
-      /^(csv|html|echo-.*|field-sep.*|output|pset|single-trans.*)$/.test(name ?? '')
-    )
-      yield* reportUnsimulated(process, [`--${name}`])
-    for (let i = 0; i < flags.length; i++) {
-      const flag = flags[i] as string
-      if ('1aeEFHLoPRTz'.includes(flag)) yield* reportUnsimulated(process, [`-${flag}`])
-      if (flag === 'l') options.commands.push('\\l')
-      if (!flagsWithValue.includes(flag)) {
-        if (flag === 't') options.isTuplesOnly = true
-        if (flag === 'A') options.isUnaligned = true
-        if (flag === 'x') options.isExpanded = true
-        if (flag === 'q') options.isQuiet = true
-        continue
-      }
-      const flagValue = value ?? (flags.slice(i + 1) || rest.pop() || '')
-      if (flag === 'h') options.host = flagValue
-      if (flag === 'p') options.port = Number(flagValue)
-      if (flag === 'U') options.user = flagValue
-      if (flag === 'd') positional.unshift(flagValue)
-      if (flag === 'v' && /^ON_ERROR_STOP=(1|on|true|yes)?$/i.test(flagValue))
-        options.stopsOnError = true
-      if (flag === 'c') options.commands.push(flagValue)
-      if (flag === 'f') {
-        const read = process.files.read(flagValue)
-        options.commands.push(translateMetaCommands(read.ok ? read.value : ''))
-      }
-      break
-    }
-  }
-  const [database, name] = positional
+  const [database, name] = [...given.values('d').slice(-1), ...given.operands]
   const url =
     /^postgres(?:ql)?:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^:/]*)(?::(\d+))?(?:\/([^?]*))?/.exec(
       database ?? '',
@@ -158,16 +139,16 @@ function applyKeywords(options: PsqlOptions, text: string): void {
 }
 
 export function* createdb(process: Process): Task<number> {
-  const options = yield* parseOptions(process, 'hpUDElOT')
-  if (!options) return 0
+  const options = yield* parseOptions(process, createdbOptions)
+  if (typeof options === 'number') return options
   const commands = [`create database "${options.database}"`]
   const psql = new Psql(process, { ...options, database: 'postgres', isQuiet: true, commands })
   return Math.min(yield* psql.run(), 1)
 }
 
 export function* psql(process: Process): Task<number> {
-  const options = yield* parseOptions(process)
-  if (!options) return 0
+  const options = yield* parseOptions(process, psqlOptions)
+  if (typeof options === 'number') return options
   return yield* new Psql(process, options).run()
 }
 
@@ -570,8 +551,8 @@ function formatError(reason: SqlErrorReason, statement: string): string {
 }
 
 export function* pgIsReady(process: Process): Task<number> {
-  const options = yield* parseOptions(process, 'hpUdt')
-  if (!options) return 0
+  const options = yield* parseOptions(process, pgIsReadyOptions)
+  if (typeof options === 'number') return options
   const { host, port, isQuiet } = options
   const target = findEndpoint(process, socketOf(host, port), { host, port })
   const outcome = target.ok

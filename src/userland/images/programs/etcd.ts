@@ -3,7 +3,7 @@ import { seconds } from '../../../sim/time'
 import { recordError, refusedGap } from '../../../std/gap'
 import { boundAddress } from '../../net/bind-address'
 import { machineProgramPrefix } from '../../shell/execute'
-import { reportUnsimulated } from '../../shell/options'
+import { parseKnownOptions, reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { bindsLoopback } from '../servers/bind-options'
 import { GoFlags } from '../servers/go'
@@ -89,24 +89,28 @@ function* runMachineTool(process: Process, name: string): Task<number> {
 
 export const etcdutl = (process: Process): Task<number> => runMachineTool(process, 'etcdutl')
 
+const clientOptions = {
+  short: 'w:',
+  long: { endpoints: ':', 'keys-only': '', prefix: '', 'print-value-only': '', 'write-out': 'w' },
+  ignored: 'w=simple',
+}
+
 export function* etcdctl(process: Process): Task<number> {
   // The server above has no TLS, so a client with certificates is meant for the cluster's etcd.
   const hasTls = process.args.some((arg) => /^--(ca)?cert\b/.test(arg))
   if (hasTls || process.variables.has('ETCDCTL_CERT'))
     return yield* runMachineTool(process, 'etcdctl')
-  const positional = process.args.slice(1).filter((arg) => !arg.startsWith('--'))
-  const flags = process.args.filter((arg) => arg.startsWith('--'))
+  const options = yield* parseKnownOptions(process, clientOptions)
+  if (typeof options === 'number') return options
   const endpoints =
-    flags.find((flag) => flag.startsWith('--endpoints='))?.slice(12) ??
-    process.variables.get('ETCDCTL_ENDPOINTS') ??
-    '127.0.0.1:2379'
+    options.value('endpoints') ?? process.variables.get('ETCDCTL_ENDPOINTS') ?? '127.0.0.1:2379'
   const [host = '', port] = endpoints.replace(/^https?:\/\//, '').split(/[:,]/)
-  const [verb = '', key = '', value = ''] = positional
+  const [verb = '', key = '', value = ''] = options.operands
   if (verb === 'version') {
     yield* process.print(`etcdctl version: ${version}\nAPI version: 3.6\n`)
     return 0
   }
-  const text = JSON.stringify([verb, key, value, ...(flags.includes('--prefix') ? ['prefix'] : [])])
+  const text = JSON.stringify([verb, key, value, ...(options.has('prefix') ? ['prefix'] : [])])
   const outcome = yield* wait(
     process.computer.network.sendMessage(
       host,
@@ -123,8 +127,8 @@ export function* etcdctl(process: Process): Task<number> {
   if (verb === 'put') yield* process.print('OK\n')
   else if (verb === 'del') yield* process.print(`${found.length}\n`)
   else if (verb === 'get') {
-    const valuesOnly = flags.includes('--print-value-only')
-    const keysOnly = flags.includes('--keys-only')
+    const valuesOnly = options.has('print-value-only')
+    const keysOnly = options.has('keys-only')
     yield* process.print(
       found
         .map(([name, one]) =>

@@ -1,17 +1,21 @@
 import type { Task } from '../../../sim/task'
 import { encodeBase64 } from '../../../std/base64'
 import { hashPassword } from '../../codecs/apr1'
+import { parseKnownOptions } from '../../shell/options'
 import type { Process } from '../../shell/process'
+
+const table = { short: 'bcmnC:r:Dv', refused: 'D v', ignored: 'C r', redundant: 'b m' }
 
 /**
  * Apache's `htpasswd`, in the forms `htpasswd -nb user password` and `htpasswd -bc file user
  * password`.
  */
 export function* htpasswd(process: Process): Task<number> {
-  const { args, files, computer } = process
-  const flags = args.filter((arg) => /^-\w+$/.test(arg)).join('')
-  const positional = args.slice(1).filter((arg) => !/^-\w+$/.test(arg))
-  const path = flags.includes('n') ? undefined : positional.shift()
+  const { files, computer } = process
+  const options = yield* parseKnownOptions(process, table)
+  if (typeof options === 'number') return options
+  const positional = [...options.operands]
+  const path = options.has('n') ? undefined : positional.shift()
   const [user, password] = positional
   if (user === undefined || password === undefined) {
     yield* process.errors.write(
@@ -25,7 +29,7 @@ export function* htpasswd(process: Process): Task<number> {
     yield* process.print(`${line}\n`)
     return 0
   }
-  const before = flags.includes('c') ? undefined : files.read(path)
+  const before = options.has('c') ? undefined : files.read(path)
   const others = (before?.ok ? before.value : '')
     .split('\n')
     .filter((item) => item !== '' && !item.startsWith(`${user}:`))

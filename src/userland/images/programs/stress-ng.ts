@@ -5,7 +5,7 @@ import { seconds } from '../../../sim/time'
 import { refusedGap } from '../../../std/gap'
 import { Options, parseOptionsInto } from '../../shell/getopt'
 import { type Hardware, hardwareOf } from '../../shell/hardware'
-import { type OptionRules, reportUnsimulated, unsimulatedSpellings } from '../../shell/options'
+import { type OptionRules, reportUnread } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { processesMax } from '../../shell/process-table'
 import {
@@ -39,7 +39,7 @@ const optionNames: OptionRules = {
     metrics: 'M',
     'metrics-brief': 'M',
   },
-  unsimulated: 'v M cpu-method vm-method',
+  ignored: 'v M cpu-method vm-method',
   redundant: 'vm-keep vm-populate',
   operandsMax: 0,
   usage: '[OPTION [ARG]]',
@@ -65,7 +65,7 @@ export function* stressNg(process: Process): Task<number> {
     yield* process.errors.write(`stress-ng: ${plan}\n${stressorGap.notice}\n`)
     return 1
   }
-  yield* reportUnsimulated(process, unsimulatedSpellings(options, optionNames))
+  yield* reportUnread(process, options, optionNames)
   const info = function* (text: string): Task<void> {
     if (!options.has('q')) yield* process.errors.write(`stress-ng: info:  [${pid}] ${text}\n`)
   }

@@ -3,7 +3,7 @@
 import type { Task } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { Options, parseOptionsInto } from '../../shell/getopt'
-import { type OptionRules, reportUnsimulated, unsimulatedSpellings } from '../../shell/options'
+import { type OptionRules, reportUnread } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { processesMax } from '../../shell/process-table'
 import { signalNumbers } from '../../shell/signals'
@@ -33,7 +33,7 @@ const optionNames: OptionRules = {
     'vm-keep': '',
     'hdd-bytes': ':',
   },
-  unsimulated: 'v backoff vm-stride',
+  ignored: 'v backoff vm-stride',
   redundant: 'vm-keep',
   operandsMax: 0,
   usage: '[OPTION [ARG]]',
@@ -57,7 +57,7 @@ export function* stress(process: Process): Task<number> {
   const plan = planOf(options)
   if (typeof plan === 'string')
     return yield* fail(`missing or invalid argument to option '${plan}'`)
-  yield* reportUnsimulated(process, unsimulatedSpellings(options, optionNames))
+  yield* reportUnread(process, options, optionNames)
   const info = function* (text: string): Task<void> {
     if (!options.has('q')) yield* process.print(`stress: info: [${pid}] ${text}\n`)
   }

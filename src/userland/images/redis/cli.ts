@@ -4,6 +4,7 @@ import { textOf } from '../../../std/bytes'
 import { errorText } from '../../files/errno'
 import type { Connection } from '../../net/connection'
 import { networkErrorMessages } from '../../net/network'
+import { parseKnownOptions } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { readAll } from '../../shell/streams'
 import { newLineReader } from '../servers/lines'
@@ -12,6 +13,13 @@ import { decodeResp, formatReply, type Reply, splitRedisArgs } from './resp'
 
 const passwordWarning =
   "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n"
+
+const table = {
+  short: '+a:ch:i:n:p:r:s:t:u:vx',
+  long: { 'no-auth-warning': '', pass: 'a', raw: '', user: ':', version: 'v' },
+  ignored: 'i r t user=default',
+  redundant: 'c',
+}
 
 interface CliOptions {
   host: string
@@ -26,37 +34,28 @@ interface CliOptions {
 /** `redis-cli`: runs the command in its arguments, or reads commands from stdin. */
 export function* redisCli(process: Process): Task<number> {
   const { variables } = process
+  const given = yield* parseKnownOptions(process, table)
+  if (typeof given === 'number') return given
+  if (given.has('v')) {
+    yield* process.print('redis-cli 8.4.0\n')
+    return 0
+  }
   const options: CliOptions = {
-    host: '127.0.0.1',
-    port: 6379,
-    password: undefined,
-    database: undefined,
-    isRaw: false,
+    host: given.value('h') ?? '127.0.0.1',
+    port: Number(given.value('p') ?? 6379),
+    socket: given.value('s'),
+    password: given.value('a'),
+    database: given.value('n'),
+    isRaw: given.has('raw'),
   }
-  const args = process.args.slice(1)
-  let warnsAboutPassword = true
-  while (args[0]?.startsWith('-') && args[0] !== '-') {
-    const flag = args.shift() as string
-    if (flag === '-h') options.host = args.shift() ?? ''
-    else if (flag === '-p') options.port = Number(args.shift())
-    else if (flag === '-a' || flag === '--pass') options.password = args.shift()
-    else if (flag === '-s') options.socket = args.shift()
-    else if (flag === '-u') applyUri(options, args.shift() ?? '')
-    else if (flag === '-n') options.database = args.shift()
-    else if (flag === '--raw') options.isRaw = true
-    else if (flag === '--no-auth-warning') warnsAboutPassword = false
-    else if (flag === '-v' || flag === '--version') {
-      yield* process.print('redis-cli 8.4.0\n')
-      return 0
-    } else if (/^(--user|-i|-r|-t)$/.test(flag)) args.shift()
-  }
-  if (options.password !== undefined && warnsAboutPassword)
+  for (const uri of given.values('u')) applyUri(options, uri)
+  const args = [...given.operands]
+  if (options.password !== undefined && !given.has('no-auth-warning'))
     yield* process.errors.write(passwordWarning)
   options.password ??= variables.get('REDISCLI_AUTH')
   const client = new RedisClient(process, options)
   if (args.length > 0) {
-    if (process.args.slice(0, -args.length).includes('-x'))
-      args.push(textOf(yield* readAll(process.input)))
+    if (given.has('x')) args.push(textOf(yield* readAll(process.input)))
     const reply = yield* client.runCommand(args)
     if (reply === 'gone') return 1
     yield* process.print(formatReply(reply, client.isPretty))

@@ -21,7 +21,7 @@ const rules: OptionRules = {
       reference: ':',
     },
   },
-  unsimulated: 'L H from',
+  ignored: 'L H from',
   redundant: 'P',
   usage: '[-RhLHPcvf]... USER[:[GRP]] FILE...',
 }

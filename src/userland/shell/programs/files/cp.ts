@@ -27,7 +27,7 @@ const rules: OptionRules = {
     'no-preserve': ':',
     reflink: '::',
   },
-  unsimulated: 'H parents no-preserve remove-destination',
+  ignored: 'H parents no-preserve remove-destination',
   redundant: 'reflink',
   usage: '[-arPLHpfinlsTu] SOURCE DEST',
 }

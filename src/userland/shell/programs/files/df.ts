@@ -24,7 +24,7 @@ const rules: OptionRules = {
       total: '',
     },
   },
-  unsimulated: 'i B H l output total',
+  ignored: 'i B H l output total',
   redundant: 'k',
   usage: '[-PkmhTai] [-B SIZE] [-t TYPE] [FILESYSTEM]...',
 }

@@ -26,7 +26,7 @@ const rules: OptionRules = {
       si: '',
     },
   },
-  unsimulated: 'l S D 0 t exclude si',
+  ignored: 'l S D 0 t exclude si',
   usage: '[-aHLdclsxhmk] [FILE]...',
 }
 

@@ -8,7 +8,7 @@ import type { Process } from '../../process'
 const rules: OptionRules = {
   short: 'bLi',
   long: { brief: 'b', dereference: 'L', mime: 'i', 'mime-type': 'i' },
-  unsimulated: 'i',
+  ignored: 'i',
   usage: '[-bL] FILE...',
 }
 

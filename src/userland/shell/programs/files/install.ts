@@ -22,7 +22,7 @@ const rules: OptionRules = {
       'preserve-timestamps': 'p',
     },
   },
-  unsimulated: 's',
+  ignored: 's',
   redundant: 'c',
   usage: '[-cdDsp] [-o USER] [-g GRP] [-m MODE] [-t DIR] [SOURCE]... DEST',
 }

@@ -18,7 +18,7 @@ const rules: OptionRules = {
       relative: 'r',
     },
   },
-  unsimulated: 'b t S i',
+  ignored: 'b t S i',
   usage: '[-sfnbtv] [-S SUF] TARGET... LINK|DIR',
 }
 

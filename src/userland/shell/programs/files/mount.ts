@@ -11,7 +11,7 @@ import type { Process } from '../../process'
 const rules: OptionRules = {
   short: 'o:t:rwalnfvBs',
   long: { bind: 'B' },
-  unsimulated: 'a l f v',
+  ignored: 'a l f v',
   redundant: 'w n s',
   operandsMax: 2,
   usage: '[OPTIONS] [-o OPT] DEVICE NODE',
@@ -115,7 +115,7 @@ function* mountExport(
 
 const umountRules: OptionRules = {
   short: 'rlfdat:nv',
-  unsimulated: 'a v',
+  ignored: 'a v',
   redundant: 'l f d n',
   usage: '[-rlfda] [-t FSTYPE] FILESYSTEM|DIRECTORY',
 }

@@ -64,7 +64,7 @@ const readlinkRules: OptionRules = {
       verbose: 'v',
     },
   },
-  unsimulated: 'z',
+  ignored: 'z',
   redundant: 'q s',
   usage: '[-fnv] FILE',
 }
@@ -104,7 +104,7 @@ const realpathRules: OptionRules = {
       'relative-to': ':',
     },
   },
-  unsimulated: 's L z',
+  ignored: 's L z',
   redundant: 'P',
   usage: 'FILE...',
 }

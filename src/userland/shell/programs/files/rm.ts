@@ -19,7 +19,7 @@ const rules: OptionRules = {
       'no-preserve-root': '',
     },
   },
-  unsimulated: 'I interactive',
+  ignored: 'I interactive',
   redundant: 'preserve-root',
   usage: '[-irf] FILE...',
 }

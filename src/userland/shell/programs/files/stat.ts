@@ -16,7 +16,7 @@ import { diskKb, formatFileMode, linkCountOf, sizeOf } from './file-attributes'
 const rules: OptionRules = {
   short: 'ltfLc:',
   gnu: { long: { format: 'c', printf: ':', dereference: 'L', 'file-system': 'f', terse: 't' } },
-  unsimulated: 'l',
+  ignored: 'l',
   usage: '[-ltf] [-c FMT] FILE...',
 }
 

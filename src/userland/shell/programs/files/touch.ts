@@ -11,7 +11,7 @@ const rules: OptionRules = {
   short: 'chamd:t:r:f',
   long: { 'no-create': 'c', date: 'd', reference: 'r', 'no-dereference': 'h' },
   gnu: { long: { time: ':' } },
-  unsimulated: 'a time',
+  ignored: 'a time',
   redundant: 'm f',
   usage: '[-cham] [-d DATE] [-t DATE] [-r FILE] FILE...',
 }

@@ -8,7 +8,7 @@ import { parseSize } from './parse-size'
 const rules: OptionRules = {
   short: 'cs:',
   gnu: { short: 'r:o', long: { size: 's', 'no-create': 'c', reference: 'r' } },
-  unsimulated: 'o',
+  ignored: 'o',
   usage: '[-c] -s SIZE FILE...',
 }
 

@@ -11,7 +11,7 @@ import { forEachOperand } from './each-operand'
 const rules: OptionRules = {
   short: 'anrqv',
   long: { all: 'a', 'dry-run': 'n', remove: 'r', quiet: 'q', verbose: 'v' },
-  unsimulated: 'v',
+  ignored: 'v',
   usage: '[-anrq] MODULE...',
 }
 

@@ -20,7 +20,7 @@ const rules: OptionRules = {
     long: { all: 'a', cgroup: 'C', user: 'U', time: 'T', version: 'V' },
   },
   usage: '[OPTIONS] [PROG ARGS]',
-  unsimulated: 'r w S G C U T V',
+  ignored: 'r w S G C U T V',
   redundant: 'F',
 }
 

@@ -18,7 +18,7 @@ import { forEachOperand } from './each-operand'
 
 const swapBytesMin = 10 * pageBytes
 
-const mkswapRules: OptionRules = { short: 'fL:', redundant: 'f', unsimulated: 'L', usage: 'FILE' }
+const mkswapRules: OptionRules = { short: 'fL:', redundant: 'f', ignored: 'L', usage: 'FILE' }
 
 export function* mkswap(process: Process): Task<number> {
   const options = yield* parseOptions(process, mkswapRules)
@@ -46,7 +46,7 @@ export function* mkswap(process: Process): Task<number> {
 const swaponRules: OptionRules = {
   short: 'asvp:',
   long: { all: 'a', summary: 's', show: '', verbose: 'v', priority: 'p' },
-  unsimulated: 'v p',
+  ignored: 'v p',
   usage: '[-a] [-s] [--show] [FILE]...',
 }
 
@@ -79,7 +79,7 @@ export function* swapon(process: Process): Task<number> {
 const swapoffRules: OptionRules = {
   short: 'av',
   long: { all: 'a', verbose: 'v' },
-  unsimulated: 'v',
+  ignored: 'v',
   usage: '[-a] [FILE]...',
 }
 

@@ -14,7 +14,7 @@ const rules: OptionRules = {
     short: 'Nbr:',
     long: { all: 'a', values: 'n', ignore: 'e', quiet: 'q', write: 'w', load: 'p', system: '' },
   },
-  unsimulated: 'N b r',
+  ignored: 'N b r',
   redundant: 'w',
   usage: '[-enq] { -a | -p [FILE]... | [-w] [KEY[=VALUE]]... }',
 }

@@ -13,7 +13,7 @@ import { recordTypes } from '../../../dns/record-data'
 import { candidateNames } from '../../../dns/resolver'
 import type { NetworkError } from '../../../net/network'
 import { formatDate } from '../../dates'
-import { reportUnsimulated } from '../../options'
+import { parseKnownOptions, reportUnsimulated } from '../../options'
 import type { Process } from '../../process'
 import {
   findAddress,
@@ -260,14 +260,10 @@ const recordPhrases: { readonly [type: string]: string } = {
 }
 
 export function* host(process: Process): Task<number> {
-  const operands: string[] = []
-  let type: string | undefined
-  const args = process.args.slice(1)
-  for (let i = 0; i < args.length; i++) {
-    if (args[i] === '-t') type = args[++i]?.toUpperCase()
-    else if (!args[i]?.startsWith('-')) operands.push(args[i] as string)
-  }
-  const [name, server] = operands
+  const options = yield* parseKnownOptions(process, { short: 'c:N:R:t:W:', ignored: 'c N R W' })
+  if (typeof options === 'number') return options
+  const type = options.value('t')?.toUpperCase()
+  const [name, server] = options.operands
   if (name === undefined) {
     yield* process.errors.write(
       'Usage: host [-aCdilrTvVw] [-c class] [-N ndots] [-t type] hostname [server]\n',

@@ -7,7 +7,7 @@ import type { Process } from '../../process'
 
 const rules = {
   short: 'ifvp:u:r:e:d:m:h:c:',
-  unsimulated: 'i u r e d m c',
+  ignored: 'i u r e d m c',
   operandsMax: 0,
   usage: `[-ifv[v]] [-c CONFFILE] [-p [IP:]PORT] [-u USER[:GRP]] [-r REALM] [-h HOME]
 or httpd -d/-e/-m STRING

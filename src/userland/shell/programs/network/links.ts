@@ -113,6 +113,12 @@ export function* printRoutes(process: Process, table: string): Task<number> {
   return 0
 }
 
+export const reportIpOptions = (process: Process): Task<void> =>
+  reportUnsimulated(
+    process,
+    process.args.filter((arg) => /^-(?![46o]$|oneline|br|c)/.test(arg)),
+  )
+
 export function* ip(process: Process): Task<number> {
   const { network } = process.computer
   const { address, device = defaultDevice } = network
@@ -131,10 +137,7 @@ export function* ip(process: Process): Task<number> {
     yield* process.errors.write(process.style === 'gnu' ? `${text}\n` : `ip: ${text}\n`)
     return 2
   }
-  yield* reportUnsimulated(
-    process,
-    args.filter((arg) => /^-(?![46o]$|oneline|br|c)/.test(arg)),
-  )
+  yield* reportIpOptions(process)
   const isAddress = /^a(d(d(r(e(s(s)?)?)?)?)?)?$/.test(object)
   const isLink = /^l(i(n(k)?)?)?$/.test(object)
   const selector = parseSelector(isAddress || isLink ? rest : [])

@@ -18,7 +18,7 @@ import { relayConnection } from './relay'
 const rules = {
   short: 'lkp:w:i:s:uvnzo:e:',
   gnu: { short: '46CDdFhNrStUZI:M:m:O:P:q:T:V:W:X:x:' },
-  unsimulated: 'i o C D d F h r S t U Z I M m O P T V W X x',
+  ignored: 'i o C D d F h r S t U Z I M m O P T V W X x',
   redundant: 'n N q',
   usage: `[OPTIONS] HOST PORT  - connect
 nc [OPTIONS] -l -p PORT [HOST] [PORT]  - listen

@@ -9,7 +9,7 @@ const rules = {
   short: '46c:s:t:w:W:i:I:p:qnA',
   gnu: { short: 'abBdDfhLOrRUvVl:M:m:Q:S:T:F:' },
   usageExitCodes: { gnu: 2 },
-  unsimulated: 't I p A a b B d D f h L O r R U v V l M m Q S T F',
+  ignored: 't I p A a b B d D f h L O r R U v V l M m Q S T F',
   redundant: 'n',
   operandsMax: 1,
   usage: '[OPTIONS] HOST\n\nSend ICMP ECHO_REQUESTs to HOST',

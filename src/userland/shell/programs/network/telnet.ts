@@ -2,7 +2,7 @@
 import { type Task, wait } from '../../../../sim/task'
 import { seconds } from '../../../../sim/time'
 import { networkErrorMessages } from '../../../net/network'
-import { parseOptions } from '../../options'
+import { parseKnownOptions, parseOptions } from '../../options'
 import type { Process } from '../../process'
 import { findAddress, resolveAddress } from './addresses'
 import { relayConnection } from './relay'
@@ -12,7 +12,7 @@ const tcpConnectTimeout = seconds(130)
 
 const telnetRules = {
   short: '468EKLab:cde:l:n:r',
-  unsimulated: '6 E L a b d e l n r',
+  ignored: '6 E L a b d e l n r',
   redundant: '4 8 K c',
   operandsMax: 2,
   usage: '[-a] [-l USER] HOST [PORT]',
@@ -58,7 +58,13 @@ export function* telnet(process: Process): Task<number> {
 }
 
 export function* traceroute(process: Process): Task<number> {
-  const host = process.args.slice(1).find((arg) => !arg.startsWith('-'))
+  const options = yield* parseKnownOptions(process, {
+    short: 'Im:np:q:Tw:',
+    ignored: 'm p q T w',
+    redundant: 'I n',
+  })
+  if (typeof options === 'number') return options
+  const [host] = options.operands
   const size = process.style === 'gnu' ? 60 : 46
   if (host === undefined) {
     yield* process.errors.write('Usage: traceroute [OPTIONS] HOST [BYTES]\n')

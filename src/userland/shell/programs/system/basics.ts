@@ -75,7 +75,7 @@ export function* logger(process: Process): Task<number> {
 const sttyRules = {
   short: 'agF:',
   long: { all: 'a', save: 'g', file: 'F' },
-  unsimulated: 'g F',
+  ignored: 'g F',
   operandsMax: 0,
   usage: '[-a|g] [-F DEVICE] [SETTING]...',
 }
@@ -136,7 +136,7 @@ export function* nologin(process: Process): Task<number> {
 export function* mountpoint(process: Process): Task<number> {
   const options = yield* parseOptions(process, {
     short: 'qdxn',
-    unsimulated: 'd x n',
+    ignored: 'd x n',
     operandsMax: 1,
     usage: '[-q] { [-dn] DIR | -x DEVICE }',
   })

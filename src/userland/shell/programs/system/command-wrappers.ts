@@ -83,7 +83,7 @@ export function* nice(process: Process): Task<number> {
 export function* setsid(process: Process): Task<number> {
   const rules: OptionRules = {
     short: '+cfw',
-    unsimulated: 'c',
+    ignored: 'c',
     redundant: 'f',
     usage: '[-c] PROG ARGS',
   }
@@ -102,7 +102,7 @@ const timeoutRules: OptionRules = {
     short: 'v',
     long: { signal: 's', 'kill-after': 'k', 'preserve-status': '', foreground: '', verbose: 'v' },
   },
-  unsimulated: 'v',
+  ignored: 'v',
   redundant: 'foreground',
   usage: '[-s SIG] [-k KILL_SECS] SECS PROG ARGS',
   usageExitCodes: { gnu: 125 },
@@ -170,7 +170,7 @@ const watchRules: OptionRules = {
       exec: 'x',
     },
   },
-  unsimulated: 'd g differences',
+  ignored: 'd g differences',
   usage: '[-n SEC] [-t] PROG ARGS',
 }
 
@@ -202,7 +202,7 @@ export function* watch(process: Process): Task<number> {
 export function* time(process: Process): Task<number> {
   const rules: OptionRules = {
     short: '+vpao:f:',
-    unsimulated: 'v a o f',
+    ignored: 'v a o f',
     usage: '[-vpa] [-o FILE] PROG ARGS',
   }
   const options = yield* parseOptions(process, rules)

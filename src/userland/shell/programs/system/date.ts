@@ -15,7 +15,7 @@ const rules: OptionRules = {
     short: 'f:',
     long: { 'iso-8601': 'I', 'rfc-3339': ':', 'rfc-email': 'R', 'rfc-2822': 'R', file: 'f' },
   },
-  unsimulated: 'D f',
+  ignored: 'D f',
   usage: '[OPTIONS] [+FMT] [[-s] TIME]',
 }
 

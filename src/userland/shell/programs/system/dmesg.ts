@@ -13,7 +13,7 @@ const rules: OptionRules = {
     short: 'HTwkxLtl:',
     long: { human: 'H', ctime: 'T', follow: 'w', level: 'l' },
   },
-  unsimulated: 'c r n s H w x L l',
+  ignored: 'c r n s H w x L l',
   redundant: 'k',
   operandsMax: 0,
   usage: '[-cr] [-n LEVEL] [-s SIZE]',

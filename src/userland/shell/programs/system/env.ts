@@ -9,7 +9,7 @@ const rules: OptionRules = {
   short: '+i0u:',
   long: { 'ignore-environment': 'i', null: '0', unset: 'u' },
   gnu: { short: 'C:S:v', long: { chdir: 'C', 'split-string': 'S' } },
-  unsimulated: 'v',
+  ignored: 'v',
   usage: '[-i0] [-u NAME]... [-] [NAME=VALUE]... [PROG ARGS]',
   usageExitCodes: { gnu: 125 },
 }

@@ -9,7 +9,7 @@ import { familyOf, isAddress, queryNameServer, readResolverSettings } from '../n
 const rules = {
   short: 'Ais:',
   long: { 'no-addrconfig': 'A', 'no-idn': 'i', service: 's' },
-  unsimulated: 's',
+  ignored: 's',
   redundant: 'A i',
   usage: '[OPTION...] database [key ...]',
   usageExitCodes: { gnu: 64 },

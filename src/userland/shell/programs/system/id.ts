@@ -8,7 +8,7 @@ import type { Process } from '../../process'
 const rules: OptionRules = {
   short: 'ugGnr',
   gnu: { short: 'az', long: { user: 'u', group: 'g', groups: 'G', name: 'n', real: 'r' } },
-  unsimulated: 'z',
+  ignored: 'z',
   redundant: 'a',
   usage: '[-ugGnr] [USER]',
 }

@@ -29,7 +29,7 @@ const rules: OptionRules = {
     'list-boots': '',
     'no-pager': '',
   },
-  unsimulated: 'k p g',
+  ignored: 'k p g',
   redundant: 'e x a l no-pager',
   usage: '[OPTIONS...] [MATCHES...]',
 }

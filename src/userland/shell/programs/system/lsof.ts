@@ -10,7 +10,7 @@ import type { RunningProcess } from '../../running-process'
 const rules: OptionRules = {
   short: '',
   gnu: { short: 'i::p:nPtu:c:a' },
-  unsimulated: 'u c a',
+  ignored: 'u c a',
   redundant: 'n P',
   operandsMax: 0,
   usage: '',

@@ -90,7 +90,7 @@ const hostnameRules: OptionRules = {
       domain: 'd',
     },
   },
-  unsimulated: 'A a y b',
+  ignored: 'A a y b',
   operandsMax: 1,
   usage: '[-sidf] [HOSTNAME | -F FILE]',
 }
@@ -191,7 +191,7 @@ const freeRules: OptionRules = {
     short: 'wts:c:l',
     long: { human: 'h', mebi: 'm', gibi: 'g', kibi: 'k', bytes: 'b', total: 't', wide: 'w' },
   },
-  unsimulated: 'w t s c l',
+  ignored: 'w t s c l',
   operandsMax: 0,
   usage: '[-bkmgh]',
 }
@@ -242,7 +242,7 @@ function formatHumanMemory(kb: number, isGnu: boolean): string {
 export function* vmstat(process: Process): Task<number> {
   const options = yield* parseOptions(process, {
     short: 'wansdt',
-    unsimulated: 'w a s d t',
+    ignored: 'w a s d t',
     redundant: 'n',
     operandsMax: 2,
     usage: '[options] [delay [count]]',

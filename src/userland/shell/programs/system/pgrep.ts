@@ -30,7 +30,7 @@ const rules: OptionRules = {
     'ignore-case': 'i',
     signal: ':',
   },
-  unsimulated: 'A s g t',
+  ignored: 'A s g t',
   operandsMax: 1,
   usage: '[-flanovx] [-s SID|-P PPID|PATTERN]',
   usageExitCodes: { gnu: 2 },

@@ -9,7 +9,7 @@ import { formatPsTable, type PsColumn, parsePsColumns } from './ps-columns'
 
 const busyboxRules: OptionRules = {
   short: 'o:Tlwefa',
-  unsimulated: 'T l',
+  ignored: 'T l',
   redundant: 'w e f a',
   operandsMax: Number.POSITIVE_INFINITY,
   usage: '[-o COL1,COL2=HEADER] [-T]',
@@ -55,7 +55,7 @@ const rules: OptionRules = {
     columns: ':',
     headers: '',
   },
-  unsimulated: 'l O t g H j L T d r N c m y Z M cols width columns',
+  ignored: 'l O t g H j L T d r N c m y Z M cols width columns',
   redundant: 'headers',
   operandsMax: 0,
   usage: '[options]',

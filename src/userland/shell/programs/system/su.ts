@@ -12,7 +12,7 @@ const rules: OptionRules = {
   short: 'mplc:s:',
   long: { login: 'l', command: 'c', shell: 's', 'preserve-environment': 'm' },
   gnu: { short: 'Pg:G:w:' },
-  unsimulated: 'P g G w',
+  ignored: 'P g G w',
   usage: '[-lmp] [-s SH] [-] [USER [FILE ARGS]]',
 }
 
@@ -104,7 +104,7 @@ function* execUserShell(
 const sudoRules: OptionRules = {
   short: '+u:g:EHniskSbp:K',
   long: { user: 'u', login: 'i', shell: 's', 'preserve-env': '::', 'non-interactive': 'n' },
-  unsimulated: 'g b',
+  ignored: 'g b',
   redundant: 'E n k S p K preserve-env',
   usage: '[-EHnis] [-u user] [VAR=value] [command]',
 }
@@ -160,7 +160,7 @@ export function* sudo(process: Process): Task<number> {
 export function* login(process: Process): Task<number> {
   const options = yield* parseOptions(process, {
     short: 'ph:f',
-    unsimulated: 'p h',
+    ignored: 'p h',
     usage: '[-p] [-h HOST] [[-f] USER]',
   })
   if (typeof options === 'number') return options

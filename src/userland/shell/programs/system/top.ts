@@ -17,7 +17,7 @@ import { commandLine } from './process-list'
 const rules: OptionRules = {
   short: 'bHn:d:mi',
   gnu: { short: 'p:u:co:w::1' },
-  unsimulated: 'H m i p u c o w 1',
+  ignored: 'H m i p u c o w 1',
   operandsMax: 0,
   usage: '[-bH] [-n COUNT] [-d SECONDS]',
 }

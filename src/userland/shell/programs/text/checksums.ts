@@ -28,7 +28,7 @@ const flags: Flags = {
       'ignore-missing': '',
     },
   },
-  unsimulated: 'z strict ignore-missing',
+  ignored: 'z strict ignore-missing',
   redundant: 't',
   usage: '[-c[sw]] [FILE]...',
 }

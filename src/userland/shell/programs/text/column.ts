@@ -20,7 +20,7 @@ const rules = {
     'table-noheadings': 'd',
     'keep-empty-lines': 'L',
   },
-  unsimulated: 'n J',
+  ignored: 'n J',
   usage: '[options] [<file>...]',
 }
 const tabWidth = 8

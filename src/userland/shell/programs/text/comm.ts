@@ -8,7 +8,7 @@ import { LineReader, openInput } from './inputs'
 const rules = {
   short: '123z',
   long: { 'output-delimiter': ':', total: '', 'check-order': '', 'nocheck-order': '' },
-  unsimulated: 'z check-order',
+  ignored: 'z check-order',
   usage: '[-123] FILE1 FILE2',
 }
 

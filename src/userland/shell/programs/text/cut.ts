@@ -20,7 +20,7 @@ const rules = {
       'output-delimiter': ':',
     },
   },
-  unsimulated: 'O',
+  ignored: 'O',
   redundant: 'n',
   usage: '[OPTIONS] [FILE]...',
 }

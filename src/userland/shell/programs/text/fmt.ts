@@ -8,7 +8,7 @@ import { parseSizeOption, reportInvalidNumber } from './numbers'
 const rules = {
   short: 'w:g:sut:c',
   long: { width: 'w', goal: 'g', 'split-only': 's', 'uniform-spacing': 'u' },
-  unsimulated: 't c',
+  ignored: 't c',
   usage: '[-WIDTH] [OPTION]... [FILE]...',
 }
 

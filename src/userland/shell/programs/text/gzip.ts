@@ -16,7 +16,7 @@ const flags: Flags = {
     short: 'N',
     long: { decompress: 'd', uncompress: 'd', keep: 'k', quiet: 'q', verbose: 'v', 'no-name': 'n' },
   },
-  unsimulated: 'v',
+  ignored: 'v',
   redundant: 'q n N',
   usage: '[-cfkdt] [FILE]...',
 }

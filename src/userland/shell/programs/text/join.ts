@@ -8,7 +8,7 @@ import { LineReader, openInput } from './inputs'
 const rules = {
   short: 'a:e:ij:o:t:v:1:2:z',
   long: { 'ignore-case': 'i', header: '', 'check-order': '', 'nocheck-order': '' },
-  unsimulated: 'z check-order',
+  ignored: 'z check-order',
   usage: '[OPTION]... FILE1 FILE2',
 }
 

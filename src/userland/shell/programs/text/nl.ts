@@ -21,7 +21,7 @@ const rules = {
       'number-format': 'n',
     },
   },
-  unsimulated: 'l h f d',
+  ignored: 'l h f d',
   redundant: 'p',
   usage: '[OPTIONS] [FILE]...',
 }

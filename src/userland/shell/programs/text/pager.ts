@@ -11,7 +11,7 @@ import { type Keyboard, keyboardOf } from './terminal-streams'
 const lessFlags: Flags = {
   short: 'EFIMmNSRXh~',
   gnu: { short: 'efgiJKnqQrsuwx:p:P:' },
-  unsimulated: 'E I M m S h ~ e g i J s u w x p P',
+  ignored: 'E I M m S h ~ e g i J s u w x p P',
   redundant: 'R r X f K n q Q',
   usage: '[-EFIMmNSRh~] [FILE]...',
 }
@@ -45,7 +45,7 @@ export const less = withMemoryTracker(function* less(process, memory) {
 export function* more(process: Process): Task<number> {
   const options = yield* parseProgramFlags(process, {
     short: 'dflpcsu',
-    unsimulated: 'd f l p c s u',
+    ignored: 'd f l p c s u',
     usage: '[FILE]...',
   })
   if (typeof options === 'number') return options

@@ -8,7 +8,7 @@ import { LineReader, openInput } from './inputs'
 const rules = {
   short: 'd:s',
   gnu: { short: 'z', long: { delimiters: 'd', serial: 's', 'zero-terminated': 'z' } },
-  unsimulated: 'z',
+  ignored: 'z',
   usage: '[-d LIST] [-s] [FILE]...',
 }
 const escapes: { readonly [letter: string]: string } = { n: '\n', t: '\t', '\\': '\\', '0': '' }

@@ -2,7 +2,7 @@ import { parseProgramFlags } from './flags'
 import { LineReader, openInput } from './inputs'
 import { withMemoryTracker } from './memory'
 
-const rules = { short: 'brs:', unsimulated: 'b r s', usage: '[FILE]...' }
+const rules = { short: 'brs:', ignored: 'b r s', usage: '[FILE]...' }
 
 /** The `tac` command of GNU coreutils and busybox: prints each file's lines in reverse order. */
 export const tac = withMemoryTracker(function* tac(process, memory) {

@@ -28,7 +28,7 @@ const rules = {
       'zero-terminated': 'z',
     },
   },
-  unsimulated: 'retry pid',
+  ignored: 'retry pid',
   usage: '[OPTIONS] [FILE]...',
 }
 

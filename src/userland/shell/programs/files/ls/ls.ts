@@ -20,7 +20,7 @@ const rules: OptionRules = {
     'full-time': '',
     'group-directories-first': '',
   },
-  unsimulated: 'v c u B b D q Q Z I si format hide',
+  ignored: 'v c u B b D q Q Z I si format hide',
   redundant: 'k T N show-control-chars',
   usage: '[-1AaCxdLHRFplinshrSXvctu] [-w WIDTH] [FILE]...',
   gnu: {

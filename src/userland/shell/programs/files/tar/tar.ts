@@ -56,7 +56,7 @@ const rules: OptionRules = {
       'auto-compress': 'a',
     },
   },
-  unsimulated: `j J a w totals to-command owner group mtime wildcards anchored no-overwrite-dir
+  ignored: `j J a w totals to-command owner group mtime wildcards anchored no-overwrite-dir
     transform sort format exclude-vcs one-file-system`,
   redundant: 'S overwrite same-owner warning',
   usage: 'c|x|t [-ZzJjahmvokO] [-f TARFILE] [-C DIR] [FILE]...',

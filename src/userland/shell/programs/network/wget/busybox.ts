@@ -29,7 +29,7 @@ const rules = {
     'directory-prefix': 'P',
     'server-response': 'S',
   },
-  unsimulated: 'o',
+  ignored: 'o',
   redundant: 'Y',
   usage:
     '[-cqS] [--spider] [-O FILE] [-o LOGFILE] [--header STR]\n\t[--post-data STR | --post-file FILE] [-Y on/off]\n\t[--no-check-certificate] [-P DIR] [-U AGENT] [-T SEC] URL...\n\nRetrieve files via HTTP or FTP',

@@ -61,7 +61,7 @@ const rules = {
     version: 'V',
     recursive: 'r',
   },
-  unsimulated: `c d o N r k K p E H l A R b i x h e Q w read-timeout dns-timeout waitretry
+  ignored: `c d o N r k K p E H l A R b i x h e Q w read-timeout dns-timeout waitretry
     content-on-error user password http-user http-password`,
   redundant: 'v n no-verbose show-progress no-proxy progress',
   usage: '[OPTION]... [URL]...',

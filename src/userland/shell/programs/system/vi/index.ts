@@ -13,7 +13,7 @@ import { ViSession } from './session'
 export function* vi(process: Process): Task<number> {
   const options = yield* parseOptions(process, {
     short: 'c:RHu:',
-    unsimulated: 'H u',
+    ignored: 'H u',
     usage: '[-c CMD] [-R] [+LINE] [FILE]',
   })
   if (typeof options === 'number') return options

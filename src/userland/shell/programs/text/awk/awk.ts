@@ -21,7 +21,7 @@ import { AwkVariables } from './variables'
 
 const flags = {
   short: '+F:v:f:e:W:',
-  unsimulated: 'W',
+  ignored: 'W',
   usage: '[-F SEP] [-v VAR=VAL]... [-f FILE | PROGRAM] [FILE]...',
   usageExitCodes: { gnu: 2 },
 }

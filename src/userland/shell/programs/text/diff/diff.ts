@@ -31,7 +31,7 @@ const flags: Flags = {
     text: 'a',
   },
   gnu: { short: 'yW:', long: { color: '::', 'side-by-side': 'y', width: 'W' } },
-  unsimulated: 'S t T color',
+  ignored: 'S t T color',
   redundant: 'd',
   usage: '[-abBdiNqrTstw] [-L LABEL] [-S FILE] [-U LINES] FILE1 FILE2',
   usageExitCodes: { gnu: 2 },

@@ -19,7 +19,7 @@ const rules = {
     'output-duplicates': 'v',
     width: 'w',
   },
-  unsimulated: 'S',
+  ignored: 'S',
   usage: '[-abcdfhilovxs] [-t TYPE] [-A RADIX] [-N SIZE] [-j SKIP] [FILE]...',
 }
 

@@ -57,7 +57,7 @@ const flags: Flags = {
       null: 'Z',
     },
   },
-  unsimulated: 'T no-ignore-case',
+  ignored: 'T no-ignore-case',
   redundant: 'U line-buffered',
   usage: '[-HhnlLoqvsrRiwFEz] [-m N] [-A|B|C N] { PATTERN | -e PATTERN... | -f FILE... } [FILE]...',
   usageExitCodes: { gnu: 2, busybox: 2 },

@@ -26,7 +26,7 @@ const flags: Flags = {
     'in-place': 'i',
   },
   gnu: { short: 'sul:z', long: { separate: 's', unbuffered: 'u', 'null-data': 'z', posix: '' } },
-  unsimulated: 'posix',
+  ignored: 'posix',
   redundant: 'u',
   usage: '[-i[SFX]] [-nrE] [-f FILE]... [-e CMD]... [FILE]...',
 }

@@ -30,7 +30,7 @@ const flags: Flags = {
       exit: 'x',
     },
   },
-  unsimulated: 'l',
+  ignored: 'l',
   redundant: 'x',
   usage: '[OPTIONS] [PROG ARGS]',
 }

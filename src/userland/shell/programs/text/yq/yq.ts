@@ -36,7 +36,7 @@ const rules: OptionRules = {
     'no-colors': 'M',
     'split-exp': 's',
   },
-  unsimulated: 'C s',
+  ignored: 'C s',
   redundant: 'M',
   usage: `[eval] [-einNPr] [-I INDENT] [-o yaml|json] [-p yaml|json] [EXPRESSION] [FILE]...
 Kubarium simulates only these flags, and the common operators.`,
