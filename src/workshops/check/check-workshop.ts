@@ -216,10 +216,13 @@ class Check {
     if (!page.verify || !before) return
     const hasSolution = blocks.some(({ parts, file }) => parts.length > 0 || file)
     const after = hasSolution ? await runCheck(page.verify) : before
+    const readsLogs = /\b(kubectl|k) .*\blogs\b/.test(readTextOrNone(workshop, page.verify))
+    if (readsLogs) await this.#collectGaps()
+    const standIns = readsLogs ? this.#ledger.standIns : []
     const step = this.#ledger.add({
       place: page.verify,
       text: '',
-      finding: judgeCheck(after, { hasSolution, unsolved: this.#unsolved }),
+      finding: judgeCheck(after, { hasSolution, unsolved: this.#unsolved, standIns }),
     })
     if (!hasSolution && after.verdict !== 'passed') this.#unsolved ??= page.path
     this.#played.check = [{ file: page.verify, before: before.verdict, after: after.verdict }, step]

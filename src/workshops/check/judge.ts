@@ -116,13 +116,18 @@ function describeAnswer(command: string, output: string): string | undefined {
   return answers.find(([call, text]) => call.test(last) && text.test(output.trim()))?.[2]
 }
 
-/** Judges a step's check by its result after the step's commands. `unsolved` is an earlier step's place. */
+interface CheckContext {
+  readonly hasSolution: boolean
+  /** The place of an earlier step that the check couldn't solve. Undefined if there is none. */
+  readonly unsolved: string | undefined
+  /** The images that run as stand-ins. Empty unless the script reads logs. */
+  readonly standIns: readonly string[]
+}
+
+/** Judges a step's check by its result after the step's commands. */
 export function judgeCheck(
   result: CheckResult,
-  {
-    hasSolution,
-    unsolved,
-  }: { readonly hasSolution: boolean; readonly unsolved: string | undefined },
+  { hasSolution, unsolved, standIns }: CheckContext,
 ): Finding {
   const { verdict, detail, outcome } = result
   const { gaps = [], code = 0, output = '', action } = outcome ?? {}
@@ -137,9 +142,12 @@ export function judgeCheck(
   if (verdict === 'not-simulated')
     return { verdict, detail, gaps, action, conclusion: code === 0 ? conclusion : 'look-at-it' }
   const advice = 'The step has no solution to play, so solve it and press Check yourself.'
+  const caveat =
+    standIns[0] &&
+    `The script reads logs, and these images run as stand-ins, without their real logs: ${standIns.join(', ')}.`
   return {
     verdict,
-    detail: [detail, !hasSolution && advice].filter(Boolean).join('\n') || undefined,
+    detail: [detail, caveat || (!hasSolution && advice)].filter(Boolean).join('\n') || undefined,
     gaps,
     action,
     conclusion: 'look-at-it',

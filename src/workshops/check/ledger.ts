@@ -63,6 +63,12 @@ export class Ledger {
     })
   }
 
+  /** The images that have run as stand-ins. */
+  get standIns(): readonly string[] {
+    const gaps = this.#steps.flatMap(({ finding, laterGaps }) => [...finding.gaps, ...laterGaps])
+    return [...new Set(gaps.filter(({ kind }) => kind === 'image').map(({ name }) => name))]
+  }
+
   /** Call this after switching to a new cluster, whose action numbers start again at 1. */
   forgetActions(): void {
     this.#byAction.clear()

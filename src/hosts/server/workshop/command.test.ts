@@ -37,6 +37,15 @@ const index = (details: object, nodes = '1node') =>
   JSON.stringify({ details, backend: { imageid: `kubernetes-kubeadm-${nodes}` } }, null, 2)
 const page = (...commands: string[]) => `\`\`\`\n${commands.join('\n')}\n\`\`\`{{exec}}\n`
 
+it("says that a failing check may have read a stand-in's log", async () => {
+  const folder = write({
+    'index.json': index({ steps: [{ text: 'a.md', verify: 'a.sh' }] }),
+    'a.md': page('kubectl run app --image ann/app:1'),
+    'a.sh': 'kubectl logs app | grep -q connected',
+  })
+  expect((await check(folder, '.')).stdout).toContain('without their real logs: ann/app:1.')
+})
+
 describe('exits with 2 for', () => {
   const withIntro = (text: string) => ({ 'index.json': index({ intro: { text } }), '../a.md': '' })
 
