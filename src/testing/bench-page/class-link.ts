@@ -9,10 +9,10 @@ import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { finished } from 'node:stream/promises'
 import type { Browser } from '@playwright/test'
-import type { Measurement } from '../bench/measurement'
+import { type Measurement, sized } from '../bench/measurement'
 import { type SharedLink, startSharedLink } from './shared-link'
 
-const STUDENT_COUNT = 30
+const STUDENT_COUNT = sized(30, 2)
 const BITS_PER_SECOND = 50_000_000
 const CONNECTIONS_PER_BROWSER = 6
 /** What Chromium accepts over plain HTTP from another computer. */

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser, Page } from '@playwright/test'
 import { stringify } from 'yaml'
-import type { Measurement } from '../bench/measurement'
+import { type Measurement, sized } from '../bench/measurement'
 import { deployment, firstVisitSettings, openBlankPage, runFirstPod } from './open-page'
 import {
   kilobytesOf,
@@ -23,9 +23,9 @@ interface Context {
 
 const secondWorker = '[data-testid="machine"][data-name="worker-2"]'
 
-const BITS_PER_SECOND = 10_000_000
+const BITS_PER_SECOND = sized(10_000_000, 1_000_000_000)
 const ROUND_TRIP_MS = 40
-const CPU_SLOWDOWN = 4
+const CPU_SLOWDOWN = sized(4, 1)
 const CPU_SLICE_MS = 5
 
 /** In an older build, the player is the page with `?embed`, and has no stories. */
@@ -154,7 +154,7 @@ function firstFrameWith(wanted: { selector: string; pattern: string }): Promise<
  */
 async function slowDown(browser: Browser): Promise<() => Promise<void>> {
   const client = await browser.newBrowserCDPSession()
-  let isSlow = true
+  let isSlow = CPU_SLOWDOWN > 1
   const cycle = async () => {
     while (isSlow) {
       const start = performance.now()

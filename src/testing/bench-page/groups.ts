@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { gzipSync } from 'node:zlib'
 import type { Browser, Page } from '@playwright/test'
-import type { Measurement } from '../bench/measurement'
+import { type Measurement, sized } from '../bench/measurement'
 import { startChurn } from './churn'
 import { classLink } from './class-link'
 import { type CpuTime, longestTaskCpuTime } from './cpu-time'
@@ -65,13 +65,13 @@ async function load({ browser, origin, dist }: BenchContext): Promise<Measuremen
     0,
   )
   const times: { readonly total: number; readonly afterLoad: number }[] = []
-  for (let round = 0; round < 3; round += 1) {
+  for (let round = 0; round < sized(3, 1); round += 1) {
     const page = await openPage({ browser, origin })
     await page.waitForFunction(() => window.benchInteractive !== undefined)
     times.push(await page.evaluate(() => window.benchInteractive!))
     await page.close()
   }
-  const median = times.sort((a, b) => a.total - b.total)[1]!
+  const median = times.sort((a, b) => a.total - b.total)[times.length >> 1]!
   return [
     measurement('entry-js-gzip', entryBytes / 1000, 'kB'),
     measurement('default-cluster-interactive', median.total, 'ms'),
@@ -88,7 +88,7 @@ async function reload(context: BenchContext): Promise<Measurement[]> {
   for (const disableSharedWorker of [false, true]) {
     const page = await openPage({ ...context, disableSharedWorker })
     await deploy(page, 'web', 30)
-    await page.evaluate(() => window.benchCommand([{ type: 'advance', by: '1h' }]))
+    await page.evaluate((by) => window.benchCommand([{ type: 'advance', by }]), sized('1h', '1m'))
     // Wait for the run to be saved. The stored copy lags by at most a second.
     await page.waitForTimeout(1500)
     await page.reload()
@@ -101,7 +101,7 @@ async function reload(context: BenchContext): Promise<Measurement[]> {
   return results
 }
 
-const REST_MS = 15_000
+const REST_MS = sized(15_000, 100)
 
 /** Measures the CPU time of all the browser's processes while the demo runs untouched. */
 async function rest({ browser, origin }: BenchContext): Promise<Measurement[]> {
@@ -126,7 +126,7 @@ async function rest({ browser, origin }: BenchContext): Promise<Measurement[]> {
   return results
 }
 
-const MOVE_MS = 6000
+const MOVE_MS = sized(6000, 100)
 
 /** Measures both views while 200 requests per second pass through the shop's three tiers. */
 async function shop(context: BenchContext): Promise<Measurement[]> {
@@ -141,7 +141,7 @@ async function shop(context: BenchContext): Promise<Measurement[]> {
         type: 'startTraffic',
         from: 'internet',
         url: 'http://shop.example.com/api/',
-        perSecond: 200,
+        perSecond: sized(200, 2),
       },
       // The autoscaler adds pods meanwhile.
       { type: 'advance', by: '90s' },
@@ -162,7 +162,7 @@ async function twoHundredWorkloads(context: BenchContext): Promise<Measurement[]
     spec: { workers: 30 },
     settings: { editorOpen: false },
   })
-  await fillCluster(page, 200, 2)
+  await fillCluster(page, sized(200, 30), 2)
   const startTime = performance.now()
   await page.keyboard.press('a')
   await page.locator('.react-flow__node').first().click()
@@ -194,7 +194,7 @@ async function thirtyNodes(context: BenchContext): Promise<Measurement[]> {
     spec: { workers: 30 },
     settings: { editorOpen: false },
   })
-  await fillCluster(page, 6, 100)
+  await fillCluster(page, 6, sized(100, 10))
   const loaded = await page.evaluate(() => performance.now())
   const stop = await startChurn(page, DELETES_PER_SECOND)
   const name = '30-nodes-600-pods'
@@ -215,7 +215,7 @@ async function thirtyNodes(context: BenchContext): Promise<Measurement[]> {
   return results
 }
 
-const SHORT_MOVE_MS = 900
+const SHORT_MOVE_MS = sized(900, 50)
 
 async function panAtEveryLevel(page: Page): Promise<void> {
   for (const [, zoomSteps] of [...LEVELS, ...LEVELS.toReversed()]) {
@@ -241,11 +241,11 @@ function longestTask(page: Page, since: number): Promise<number> {
 async function fiveHundredNodes(context: BenchContext): Promise<Measurement[]> {
   const page = await openPage({
     ...context,
-    spec: { workers: 500 },
+    spec: { workers: sized(500, 30) },
     settings: { editorOpen: false },
   })
   const startTime = performance.now()
-  await fillCluster(page, 20, 500)
+  await fillCluster(page, 20, sized(500, 2))
   const fillSeconds = (performance.now() - startTime) / 1000
   const pan = await moveView(page, { milliseconds: MOVE_MS, how: 'pan' })
   const zoom = await moveView(page, { milliseconds: MOVE_MS, how: 'zoom' })
@@ -275,7 +275,7 @@ async function heap({ browser, origin }: BenchContext): Promise<Measurement[]> {
   await page.waitForFunction(
     (end) =>
       Number(document.querySelector('[data-testid="clock"]')?.getAttribute('data-time')) >= end,
-    start + 3_600_000_000,
+    start + sized(3_600_000_000, 10_000_000),
     { timeout: 300_000 },
   )
   const after = await heapMegabytes(page)

@@ -88,7 +88,7 @@ function installHooks({ spec, settings, disableSharedWorker = false }: PageSetup
       window.benchLongTasks.push({ start, duration })
     }
   }).observe({ entryTypes: ['longtask'] })
-  const INTERACTIVE_WITHIN_MS = 30_000
+  const INTERACTIVE_WITHIN_MS = 120_000
   const pollInteractive = () => {
     const ready = document.querySelectorAll('[data-testid="machine"][data-ready="True"]')
     const apply = document.querySelector<HTMLButtonElement>('[data-testid="apply"]')
@@ -127,7 +127,7 @@ export interface OpenPageOptions extends Partial<PageSetup> {
 export async function openPage(options: OpenPageOptions): Promise<Page> {
   const page = await openBlankPage(options)
   await page.goto(options.origin)
-  await page.waitForSelector('[data-testid="api"][data-state="answering"]', { timeout: 120_000 })
+  await page.waitForSelector('[data-testid="api"][data-state="answering"]')
   return page
 }
 
@@ -137,6 +137,7 @@ export async function openBlankPage({ browser, origin, ...setup }: OpenPageOptio
     viewport: { width: 1280, height: 720 },
     serviceWorkers: 'block',
   })
+  page.setDefaultTimeout(120_000)
   page.on('pageerror', (error) => console.error(`page: ${error.message}`))
   // tsx wraps inner functions in a `__name` helper, which doesn't exist in the page.
   await page.addInitScript('globalThis.__name = (what) => what')

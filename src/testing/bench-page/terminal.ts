@@ -1,4 +1,5 @@
 import type { Browser, Page } from '@playwright/test'
+import { sized } from '../bench/measurement'
 import { type CpuTime, measureCpuTime } from './cpu-time'
 import { openPage } from './open-page'
 
@@ -40,9 +41,9 @@ declare global {
 }
 
 const typedLine = 'kubectl get pods --all-namespaces --output wide'
-const laterCommands = 12
-const lines = 10_000
-const scrollMs = 3000
+const laterCommands = sized(12, 1)
+const lines = sized(10_000, 100)
+const scrollMs = sized(3000, 100)
 
 /**
  * Types in the page's terminal as a user would, with the simulation at 1x speed, and measures the

@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto'
 import type { Page } from '@playwright/test'
 import { strToU8, zipSync } from 'fflate'
-import type { Measurement } from '../bench/measurement'
+import { type Measurement, sized } from '../bench/measurement'
 import { web } from '../page/manifests'
 import { deploy, type OpenPageOptions, openBlankPage, openPage, runCommands } from './open-page'
 
@@ -18,7 +18,7 @@ const clock = '[data-testid="clock"]'
 /** Returns the longest of three waits from a click on Back to the paint of an earlier time. */
 async function timeBack(page: Page): Promise<number> {
   const times: number[] = []
-  for (let round = 0; round < 3; round += 1) {
+  for (let round = 0; round < sized(3, 1); round += 1) {
     // Let the previous step's animations end.
     await page.waitForTimeout(700)
     const wait = page
@@ -81,10 +81,12 @@ const places = {
   },
 }
 
+const moments = { early: '20s', ...sized({ 'after-an-hour': '1h' }, {}) }
+
 export async function back(context: OpenPageOptions): Promise<Measurement[]> {
   const results: Measurement[] = []
   for (const [place, open] of Object.entries(places)) {
-    for (const [when, by] of Object.entries({ early: '20s', 'after-an-hour': '1h' })) {
+    for (const [when, by] of Object.entries(moments)) {
       const page = await open(context, by)
       results.push(milliseconds(`back-${place}-${when}`, await timeBack(page)))
       await page.close()
@@ -131,13 +133,14 @@ const links = {
 /** Compares medians with a plain visit's. The visits take turns, so that other load affects all. */
 export async function lessonLink(context: OpenPageOptions): Promise<Measurement[]> {
   const rounds: Record<string, number>[] = []
-  while (rounds.length < 3) {
+  while (rounds.length < sized(3, 1)) {
     const round: Record<string, number> = await timePlainVisit(context)
     for (const [name, address] of Object.entries(links))
       round[name] = await timeLink(context, address)
     rounds.push(round)
   }
-  const median = (name: string) => rounds.map((round) => round[name]!).sort((a, b) => a - b)[1]!
+  const median = (name: string) =>
+    rounds.map((round) => round[name]!).sort((a, b) => a - b)[rounds.length >> 1]!
   const baselines = ['usable', 'first-command']
   return [
     ...baselines.map((name) => milliseconds(`plain-visit-${name}`, median(name))),
@@ -157,7 +160,7 @@ function largeCourse(): Buffer {
   const section =
     'Apply [the manifest](a.yaml), and watch its pods.\n\n    kubectl apply -f a.yaml\n\n'
   const manifest = strToU8(web(2, 'nginx:1.27'))
-  const chapters = Array.from({ length: 100 }, (_, number) => [
+  const chapters = Array.from({ length: sized(100, 2) }, (_, number) => [
     `course/${number}`,
     {
       'README.md': strToU8(`# Chapter\n\n![](a.png)\n\n${section.repeat(30)}`),
@@ -173,11 +176,11 @@ function largeCourse(): Buffer {
 export async function workshopLink(context: OpenPageOptions): Promise<Measurement[]> {
   const archive = largeCourse()
   const rounds: { readonly time: number; readonly ratio: number }[] = []
-  while (rounds.length < 3) {
+  while (rounds.length < sized(3, 1)) {
     const time = await timeLink(context, '#workshop=workshops/course.zip', archive)
     rounds.push({ time, ratio: time / (await timeLink(context, links['lesson-link-cluster'])) })
   }
-  const { time, ratio } = rounds.sort((a, b) => a.ratio - b.ratio)[1]!
+  const { time, ratio } = rounds.sort((a, b) => a.ratio - b.ratio)[rounds.length >> 1]!
   return [
     milliseconds('workshop-link', time),
     { name: 'workshop-link-to-lesson-link', value: Math.round(100 * ratio) / 100, unit: '×' },

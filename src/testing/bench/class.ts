@@ -11,10 +11,10 @@ import { TeacherClient } from '../../class/teacher-client'
 import { Admission } from '../../hosts/server/class/admission'
 import { Credentials } from '../../hosts/server/class/credentials'
 import { acceptSockets } from '../../hosts/server/class/sockets'
-import type { Measurement } from './measurement'
+import { type Measurement, sized } from './measurement'
 
-const STUDENT_COUNT = 300
-const ROUND_COUNT = 6
+const STUDENT_COUNT = sized(300, 3)
+const ROUND_COUNT = sized(6, 1)
 /** The votes of a round are spread over this time. One that takes this long again counts as lost. */
 const ROUND_MS = 2000
 

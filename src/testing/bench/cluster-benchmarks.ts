@@ -11,7 +11,7 @@ import { defaultSpec } from '../../lab/spec/spec'
 import { minutes, seconds } from '../../sim/time'
 import { createCluster } from '../fixtures/create-cluster'
 import { fleet } from './fleet'
-import { type Measurement, measureCost, measureRepeatedly } from './measurement'
+import { type Measurement, measureCost, measureRepeatedly, sized } from './measurement'
 
 const defaultTimeout = minutes(10)
 const step = seconds(1)
@@ -51,7 +51,7 @@ export function kubariumFleet(pods: number, workers: number): Promise<Measuremen
  * every pod Ready. It runs once, in a fresh process.
  */
 export async function costPerPod(pods: number): Promise<Measurement[]> {
-  const cluster = bootCluster(600)
+  const cluster = bootCluster(sized(600, 3))
   const ready = watchReadyPods(cluster)
   const deployments = Array.from({ length: 10 }, (_, i) => fleet(pods / 10, `fleet-${i}`)).flat()
   const { cpu } = await measureCost(() => {
@@ -99,7 +99,7 @@ function watchReadyPods(cluster: Cluster): ReadonlySet<string> {
 export function idleSpeed(): Measurement[] {
   const cluster = bootCluster(3)
   cluster.sim.runUntil(cluster.sim.now + minutes(2))
-  const speeds = Array.from({ length: 9 }, () => measureSpeed(cluster, 1_200))
+  const speeds = Array.from({ length: 9 }, () => measureSpeed(cluster, sized(1_200, 10)))
   const warmSpeeds = speeds.slice(4).sort((a, b) => a - b)
   return [
     { name: 'idle-speed', value: speeds[0] ?? 0, unit: 'x' },
@@ -148,7 +148,7 @@ export async function largeBoot(workers: number): Promise<Measurement[]> {
  * Measures the heap that each running pod retains across all components: the growth after garbage
  * collection, divided by the number of pods. Requires `--expose-gc`.
  */
-export function heapPerPod(pods = 15_000, workers = 150): Measurement[] {
+export function heapPerPod(pods: number, workers: number): Measurement[] {
   const cluster = bootCluster(workers)
   const before = heapUsed()
   const ready = watchReadyPods(cluster)

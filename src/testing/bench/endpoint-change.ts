@@ -3,12 +3,12 @@ import type { ApiRequest } from '../../client/request'
 import { defaultSpec } from '../../lab/spec/spec'
 import { minutes, seconds } from '../../sim/time'
 import { createCluster } from '../fixtures/create-cluster'
-import type { Measurement } from './measurement'
+import { type Measurement, sized } from './measurement'
 
-const workers = 100
+const workers = sized(100, 3)
 const endpointsPerService = 10
 const fewServices = 10
-const manyServices = 10_000
+const manyServices = sized(10_000, 20)
 const rounds = 15
 /** The number of initial rounds that only warm up the JIT compiler, and are not counted. */
 const warmupRounds = 5

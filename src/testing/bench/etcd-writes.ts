@@ -11,7 +11,7 @@ const keysPerWriter = 20
  * Measures committed writes per wall-clock second on three etcd members, each with a write-ahead
  * log, a store and one watcher of all keys. `now` returns the wall time in milliseconds.
  */
-export function etcdWritesPerSecond(now: () => number, writes = 60_000): Measurement {
+export function etcdWritesPerSecond(now: () => number, writes: number): Measurement {
   const cluster = new EtcdCluster({ seed: 1 })
   cluster.until(() => cluster.leader !== undefined, seconds(5))
   let seen = 0

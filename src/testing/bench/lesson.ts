@@ -3,9 +3,10 @@ import { defaultSpec } from '../../lab/spec/spec'
 import { minutes, seconds } from '../../sim/time'
 import { createCluster } from '../fixtures/create-cluster'
 import { fleet } from './fleet'
-import { type Measurement, measureCost, measureRepeatedly } from './measurement'
+import { type Measurement, measureCost, measureRepeatedly, sized } from './measurement'
 
 const PODS = 30
+const interval = sized(minutes(5), seconds(30))
 const path = '/apis/apps/v1/namespaces/default/deployments'
 
 /**
@@ -41,11 +42,11 @@ export function lessonReplay(): Promise<Measurement[]> {
         })
       }
       for (const [index, commands] of faults.entries()) {
-        sim.runUntil(minutes(5 * (index + 1)))
+        sim.runUntil(interval * (index + 1))
         for (const command of commands)
           sim.injectInput('lab.command', () => cluster.perform(command))
       }
-      sim.runUntil(minutes(60))
+      sim.runUntil(12 * interval)
     }),
   )
 }

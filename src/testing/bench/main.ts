@@ -16,7 +16,7 @@ import { watchCpuSteal } from './cpu-steal'
 import { endpointChange } from './endpoint-change'
 import { etcdIdleCost, etcdWritesPerSecond } from './etcd-writes'
 import { lessonReplay } from './lesson'
-import type { Measurement } from './measurement'
+import { type Measurement, sized } from './measurement'
 import { webernetesFleet } from './webernetes'
 import { whatIfReport } from './what-if'
 
@@ -25,20 +25,20 @@ const groups: { readonly [name: string]: () => Measurement[] | Promise<Measureme
   boot: bootTime,
   'boot-add-ons': () => presetBoot('default'),
   'boot-one-node': () => presetBoot('minikube'),
-  'boot-1000': () => largeBoot(1_000),
-  'boot-5000': () => largeBoot(5_000),
+  'boot-1000': () => largeBoot(sized(1_000, 10)),
+  'boot-5000': () => largeBoot(sized(5_000, 10)),
   services: endpointChange,
   idle: idleSpeed,
   lesson: lessonReplay,
   'what-if': whatIfReport,
   class: classLoad,
-  etcd: () => [etcdWritesPerSecond(now), etcdIdleCost(now)],
-  'fleet-300': () => kubariumFleet(300, 10),
-  'fleet-1000': () => kubariumFleet(1_000, 100),
-  'pods-5000': () => costPerPod(5_000),
-  'pods-50000': () => costPerPod(50_000),
-  heap: () => heapPerPod(),
-  rival: () => webernetesFleet(300, 10),
+  etcd: () => [etcdWritesPerSecond(now, sized(60_000, 1_000)), etcdIdleCost(now)],
+  'fleet-300': () => kubariumFleet(sized(300, 10), 10),
+  'fleet-1000': () => kubariumFleet(sized(1_000, 10), sized(100, 3)),
+  'pods-5000': () => costPerPod(sized(5_000, 10)),
+  'pods-50000': () => costPerPod(sized(50_000, 10)),
+  heap: () => heapPerPod(sized(15_000, 10), sized(150, 3)),
+  rival: () => webernetesFleet(sized(300, 10), 10),
 }
 /**
  * The benchmark that runs on both Kubarium and webernetes. The ratio of their times is printed too.

@@ -11,12 +11,16 @@ export interface Cost {
   readonly cpu: number
 }
 
+/** Returns a benchmark's size. The tests set `KUBARIUM_BENCH_SMALLEST`, and check only that it runs. */
+export const sized = <T>(usual: T, smallest: T): T =>
+  process.env.KUBARIUM_BENCH_SMALLEST ? smallest : usual
+
 /**
  * Warm runs repeat at least `warmRunsMin` times and for at least `warmMs`. The median of the second
  * half is reported.
  */
-const warmRunsMin = 5
-const warmMs = 6_000
+const warmRunsMin = sized(5, 1)
+const warmMs = sized(6_000, 0)
 
 /**
  * Measures the wall and CPU time of `work`. CPU time includes JIT compilation and garbage

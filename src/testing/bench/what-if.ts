@@ -1,6 +1,7 @@
 import { reportOn, startApp, tier } from '../what-if/local-pool'
-import { type Measurement, measureCost, measureRepeatedly } from './measurement'
+import { type Measurement, measureCost, measureRepeatedly, sized } from './measurement'
 
+const web = tier('web', { service: 'type: NodePort,' })
 const threeTiers =
   tier('web', {
     replicas: 2,
@@ -14,11 +15,11 @@ const threeTiers =
     container: 'env: [{name: POSTGRES_PASSWORD, value: x}],',
   })
 
-const VISIT_COUNT = 5_000
+const VISIT_COUNT = sized(5_000, 100)
 
 /** Measures a report without fixes on one core, and the cost of one visit through the same app. */
 export async function whatIfReport(): Promise<Measurement[]> {
-  const engine = await startApp(threeTiers)
+  const engine = await startApp(sized(threeTiers, web))
   let visit = { from: '', url: '' }
   const report = await measureCost(async () => {
     visit = (await reportOn(engine)).visit
