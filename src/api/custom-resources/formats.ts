@@ -3,7 +3,8 @@
 import { invalidBase64Offset } from '../../std/base64'
 import { parseGoDuration } from '../../std/go-duration'
 import type { JSONSchemaProps } from '../generated/apiextensions-v1'
-import { ipFamily, isDNS1123Label, isDNS1123Subdomain } from '../machinery/names'
+import { ipFamily } from '../machinery/ip-addresses'
+import { isDNS1123Label, isDNS1123Subdomain } from '../machinery/names'
 import { dateOf, daysOf } from '../machinery/time'
 
 type Check = (text: string) => boolean

@@ -9,13 +9,12 @@ import {
   type Path,
   required,
 } from '../machinery/field'
+import { isValidCIDR, isValidIP } from '../machinery/ip-addresses'
 import {
   isDNS1123Label,
   isDNS1123Subdomain,
   isInRange,
   isQualifiedName,
-  isValidCIDR,
-  isValidIP,
   isValidLabelValue,
   isValidPortName,
   isValidPortNum,

@@ -5,7 +5,8 @@ import { parseJson } from '../../std/json'
 import { decodeBody } from '../schema/decode'
 import { fieldErrorText, invalid, notSupported, Path, required, tooLong, tooMany } from './field'
 import { scaledValue } from './int-or-string'
-import { isQualifiedName, isValidCIDR, isValidIP, isValidPortName } from './names'
+import { isValidCIDR, isValidIP } from './ip-addresses'
+import { isQualifiedName, isValidPortName } from './names'
 import {
   addQuantity,
   canonicalQuantity,

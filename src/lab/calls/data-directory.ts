@@ -1,7 +1,8 @@
 // Finds where a database keeps its data, and the volume that holds it.
 import type { Container, PodSpec, Volume } from '../../api/generated/core-v1'
 import { isOtherProtocol } from './protocol-ports'
-import { isStandIn, shortRepository } from './stand-in-images'
+import { shortRepository } from './repository-patterns'
+import { isStandIn } from './stand-in-images'
 import { commandOf, findServer, hasName, type Product } from './store-products'
 
 export interface DataDirectory {

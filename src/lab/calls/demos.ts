@@ -1,6 +1,6 @@
 // Well-known demo apps whose hosts are in their code, where no manifest shows them.
 import rows from './demos.json'
-import { matchesImage, shortRepository } from './stand-in-images'
+import { matchesImage, shortRepository } from './repository-patterns'
 
 export interface Demo {
   /**

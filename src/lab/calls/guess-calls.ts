@@ -7,8 +7,9 @@ import { isDatabase, isTelemetry, meaningOf, wordsOf } from './keys'
 import { locate, namesOf, type Scope, selects, targetKey } from './locate'
 import { maskPasswords } from './mask'
 import { isOtherProtocol, usualPort } from './protocol-ports'
+import { shortRepository } from './repository-patterns'
 import { type Setting, settingsOf } from './settings'
-import { isTolerant, shortRepository } from './stand-in-images'
+import { isTolerant } from './stand-in-images'
 
 const lineLengthMax = 200
 /** A shared object that names this many Services of the app is a directory, not a list of calls. */

@@ -5,6 +5,7 @@ import { currentRepository } from '../../api/machinery/former-images'
 import { splitRegistry } from '../../api/machinery/image-reference'
 import { memoize } from '../../std/memoize'
 import knownImages from './known-images.json'
+import { matchesImage, shortRepository } from './repository-patterns'
 
 /** Known images that run the user's own program, which isn't simulated. */
 const runtimes = `amazoncorretto eclipse-temurin golang gradle maven mcr.microsoft.com/dotnet/* node
@@ -22,19 +23,6 @@ const webServers =
 /** Matches a command that only waits, or that a simulated program runs completely. */
 const simulatedCommand =
   /^(\S*\/)?((ba)?sh -c )?(sleep [\w.]+|tail -f \S+|while .*done|python3? -m http\.server.*)$/s
-
-/** Returns an image's repository as people write it: `nginx`, `acme/shop`, `quay.io/acme/shop`. */
-export const shortRepository = (image: string): string =>
-  image.replace(/@.*|:[^/@]*(@.*)?$/, '').replace(/^(docker\.io\/)?(library\/)?/, '')
-
-/** Whether a repository matches one of the patterns, in which one `*` matches any text. */
-export function matchesImage(patterns: readonly string[], repository: string): boolean {
-  return patterns.some((pattern) => {
-    const [start = '', end] = pattern.split('*')
-    if (end === undefined) return pattern === repository
-    return repository.startsWith(start) && repository.slice(start.length).endsWith(end)
-  })
-}
 
 /** The result by repository, because every pod of a workload asks. */
 const isKnown = memoize((repository: string) => matchesImage(knownImages, repository))

@@ -2,7 +2,7 @@
 
 import type { Container } from '../../api/generated/core-v1'
 import { type ProductFacts, products } from './products'
-import { shortRepository } from './stand-in-images'
+import { shortRepository } from './repository-patterns'
 
 export type Product = ProductFacts & { readonly names: string; readonly port: number }
 

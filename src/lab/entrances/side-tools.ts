@@ -1,6 +1,6 @@
 // Recognizes monitoring and admin tools, which run beside an app without being part of it.
 import { toolNames, wordsIn } from '../calls/products'
-import { matchesImage, shortRepository } from '../calls/stand-in-images'
+import { matchesImage, shortRepository } from '../calls/repository-patterns'
 
 /** An app may have an exporter of its own, such as `pdf-exporter`. */
 const exporter = `(${wordsIn('exporters').join('|')})-exporter`

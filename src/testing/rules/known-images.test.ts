@@ -1,7 +1,7 @@
 // Generates docs/reference/known-images.md from the image catalogue. KUBARIUM_RECORD=1 rewrites the page.
 import fs from 'node:fs'
 import { expect, it } from 'vitest'
-import { shortRepository } from '../../lab/calls/stand-in-images'
+import { shortRepository } from '../../lab/calls/repository-patterns'
 import { nonReleaseImages } from '../../userland/images/families/all'
 import { releaseImages } from '../../userland/images/families/release'
 

@@ -2,7 +2,7 @@
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { PodSpec } from '../../api/generated/core-v1'
 import { dataDirectoryOf, isDataStore } from '../../lab/calls/data-directory'
-import { shortRepository } from '../../lab/calls/stand-in-images'
+import { shortRepository } from '../../lab/calls/repository-patterns'
 import type { Store } from '../databases'
 import type { Change, ChangeKind, Flaw, Report, TestedWorkload, WeakSpot } from '../report'
 import { findDataOnEmptyDir } from '../trials/data/empty-dir'

@@ -3,7 +3,7 @@
 import type { ServiceSpec } from '../../generated/core-v1'
 import type { Family } from '../../machinery/address-range'
 import { type FieldError, invalid, Path } from '../../machinery/field'
-import { ipFamily } from '../../machinery/names'
+import { ipFamily } from '../../machinery/ip-addresses'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import { put } from '../copy-on-write'
 

@@ -1,7 +1,7 @@
 import type { EndpointAddress, EndpointPort, Endpoints } from '../../generated/core-v1'
 import type { Endpoint, EndpointSlice } from '../../generated/discovery-v1'
 import { duplicate, type FieldError, invalid, Path, required, tooMany } from '../../machinery/field'
-import { ipFamily } from '../../machinery/names'
+import { ipFamily } from '../../machinery/ip-addresses'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import {
   checkDNSLabel,

@@ -1,5 +1,5 @@
 import { type FieldError, invalid, type Path } from '../../machinery/field'
-import { ipFamily } from '../../machinery/names'
+import { ipFamily } from '../../machinery/ip-addresses'
 
 /**
  * Checks that an address in Endpoints, an EndpointSlice or `externalIPs` is not unspecified,

@@ -1,6 +1,6 @@
 import type { IPAddress, ServiceCIDR } from '../../generated/networking-v1'
 import { type FieldError, invalid, Path, required } from '../../machinery/field'
-import { canonicalCIDR, canonicalIP, isValidCIDR, isValidIP } from '../../machinery/names'
+import { canonicalCIDR, canonicalIP, isValidCIDR, isValidIP } from '../../machinery/ip-addresses'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import {
   checkDNSSubdomain,

@@ -20,8 +20,8 @@ import {
   required,
   tooLong,
 } from '../../machinery/field'
+import { ipFamily } from '../../machinery/ip-addresses'
 import {
-  ipFamily,
   isDNS1123Subdomain,
   isValidPortName,
   isWildcardDNS1123Subdomain,

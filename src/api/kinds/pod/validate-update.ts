@@ -8,7 +8,7 @@ import {
   Path,
   required,
 } from '../../machinery/field'
-import { ipFamily } from '../../machinery/names'
+import { ipFamily } from '../../machinery/ip-addresses'
 import { semanticEqual } from '../../machinery/semantic-equal'
 import {
   checkIP,

@@ -1,6 +1,6 @@
 import type { ServiceSpec } from '../../generated/core-v1'
 import { duplicate, type FieldError, invalid, Path, required } from '../../machinery/field'
-import { ipFamily, isValidIP } from '../../machinery/names'
+import { ipFamily, isValidIP } from '../../machinery/ip-addresses'
 import { checkIP, checkOptionalOneOf } from '../checks'
 import { isHeadless } from './defaults'
 

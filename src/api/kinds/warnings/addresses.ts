@@ -1,5 +1,5 @@
 import type { Path } from '../../machinery/field'
-import { canonicalCIDR, canonicalIP, isValidCIDR, isValidIP } from '../../machinery/names'
+import { canonicalCIDR, canonicalIP, isValidCIDR, isValidIP } from '../../machinery/ip-addresses'
 
 /** Warns about a valid IPv6 address that is not in RFC 5952 canonical form (`GetWarningsForIP`). */
 export function warnOfIP(value: string, path: Path, warnings: string[]): void {
