@@ -38,6 +38,12 @@ it.each([
   ['sleep 1; curl -sS 172.30.1.2:8082', 'Failed to connect'],
   ['k port-forward --address web web 80', 'error: web is not a valid IP'],
   ['docker pull', /requires 1 argument\n\nUsage: {2}docker pull .OPTIONS. NAME/],
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: a shell's expansion
+  ['true | false; true; echo ${PIPESTATUS[@]}', /^0\n$/],
+  [
+    'k -n kube-system delete svc kube-dns; sleep 60; lab diagnose',
+    "Service kube-dns doesn't exist",
+  ],
   ['scp -p -Z a b', "doesn't simulate -p and -Z"],
   ['sleep 99 & sleep 50\n\x03\njobs', /Running +sleep 99/],
   ['(sleep 77 &); sleep 50\n\x03\nps ax', /sleep 77/],

@@ -204,5 +204,7 @@ export function dnsVerdict(context: DiagnosisContext, service: KubeObject | unde
 function missingDnsVerdict(context: DiagnosisContext, source?: Source): Verdict {
   const { creationTimestamp } = context.objects.get('Namespace', 'kube-system')?.metadata ?? {}
   const isNew = context.now < context.timeOf(creationTimestamp) + installTime
-  return isNew ? waiting({ type: 'noDns' }, 'boot') : stuck({ type: 'noDns' }, source)
+  if (isNew) return waiting({ type: 'noDns' }, 'boot')
+  const hasService = context.objects.get('Service', 'kube-system/kube-dns')
+  return stuck(hasService ? { type: 'noDns' } : { type: 'noDns', lacksService: true }, source)
 }

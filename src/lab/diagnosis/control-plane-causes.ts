@@ -153,5 +153,8 @@ export const controlPlaneCauses = {
     'controller off',
     `The controller manager's flag --controllers turns the ${controller} controller off.`,
   ],
-  noDns: () => ['no DNS', "DNS has no pods, so pods can't resolve any name."],
+  noDns: ({ lacksService }: { lacksService?: true }) => [
+    'no DNS',
+    `${lacksService ? "Service kube-dns doesn't exist" : 'DNS has no pods'}, so pods can't resolve any name.`,
+  ],
 } as const satisfies Table

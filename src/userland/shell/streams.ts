@@ -9,6 +9,8 @@ export interface Input {
   read(max?: number): Task<Bytes>
   /** The open file that the input reads. Undefined for a pipe or a terminal. */
   readonly file?: OpenFile
+  /** The input that this one wraps. Undefined for the terminal, pipe or file itself. */
+  readonly origin?: Input
 }
 
 export interface Output {

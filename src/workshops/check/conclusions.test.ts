@@ -34,6 +34,8 @@ const pages: Record<string, readonly [Conclusion, string]> = {
     commands('kubectl run json --image ann/tools:1', "kubectl exec json -- sh -c 'command -v jq'"),
   ],
   'hidden-by-pipe': ['look-at-it', commands('kubectl apply -f missing.yaml | tee out.txt')],
+  'bare-jq': ['look-at-it', commands('jq')],
+  'piped-json': ['works', commands('echo [1] | jq', "echo 'a: 1' | yq")],
   'repeated-path': [
     'look-at-it',
     `${commands('kubectl apply -f course/day/one/web/deploy.yaml')}Now open course/day/one/web/deploy.yaml.`,

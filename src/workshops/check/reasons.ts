@@ -20,7 +20,7 @@ function predicateOf({
     case 'failed':
       return 'failed'
     case 'not-tried':
-      return `failed, but follows ${mayFollowFrom}, which the check couldn't do`
+      return `failed, but comes after ${mayFollowFrom}, which the check couldn't do`
     case 'needs-input':
       return "needs the student's input, so the check didn't run it"
     case 'needs-download':

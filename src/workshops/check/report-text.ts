@@ -103,7 +103,7 @@ function formatStep(
     gaps.some(({ notice }) => notice === detail) ? undefined : detail,
     lacks && `It lacks ${lacks}, which ${mayFollowFrom} would have made.`,
     !lacks && mayFollowFrom
-      ? `It follows ${mayFollowFrom}, which the check couldn't do.`
+      ? `It comes after ${mayFollowFrom}, which the check couldn't do. That may or may not be the reason.`
       : undefined,
     ...gaps.map(describeGap),
   )

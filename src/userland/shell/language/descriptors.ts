@@ -24,6 +24,10 @@ export class SharedInput implements Input {
     this.#input = input
   }
 
+  get origin(): Input {
+    return this.#input
+  }
+
   /** The input's open file. Undefined while bytes that were read from it are held back. */
   get file(): Input['file'] {
     return this.#rest === '' && !this.#pending ? this.#input.file : undefined

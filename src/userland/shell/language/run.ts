@@ -61,8 +61,11 @@ const levelsPerStack = 50
 
 function* evaluateNode(shell: Shell, node: Node): Task<number> {
   switch (node.type) {
-    case 'Command':
-      return yield* checkStatus(shell, yield* runSimple(shell, node))
+    case 'Command': {
+      const code = yield* runSimple(shell, node)
+      shell.pipeStatus = [`${code}`]
+      return yield* checkStatus(shell, code)
+    }
     case 'Pipeline':
       return yield* runPiped(shell, node)
     case 'AndOr':

@@ -23,3 +23,9 @@ export function keyboardOf(process: Process): Keyboard | undefined {
   if (!first || destinationOf(first.output) !== destinationOf(process.output)) return undefined
   return { terminal, keys: first.input }
 }
+
+/** Whether both the input and the output of a process are its terminal. */
+export function isInteractive(process: Process): boolean {
+  const [keys, input] = [keyboardOf(process)?.keys, process.input]
+  return (keys?.origin ?? keys) === (input.origin ?? input)
+}

@@ -8,7 +8,7 @@ import type { Process } from '../../../process'
 import { readAll } from '../../../streams'
 import { openQuietly } from '../inputs'
 import { type MemoryTracker, withMemoryTracker } from '../memory'
-import { keyboardOf } from '../terminal-streams'
+import { isInteractive } from '../terminal-streams'
 import { findUndefinedNames } from './check'
 import { JqInput } from './input'
 import { Halt, JqInterpreter } from './interpreter'
@@ -74,13 +74,13 @@ function* readFileText(process: Process, name: string): Task<string | undefined>
 }
 
 /**
- * Returns the filter's source. Without a filter argument it is `.`, unless the output is a
+ * Returns the filter's source. Without a filter argument it is `.`, unless both streams are a
  * terminal, in which case jq prints its usage. Undefined after printing an error or the usage.
  */
 function* readFilterSource(process: Process, options: JqOptions): Task<string | undefined> {
   if (options.filterFile !== undefined) return yield* readFileText(process, options.filterFile)
   if (options.filter !== undefined) return options.filter
-  if (!keyboardOf(process)) return '.'
+  if (!isInteractive(process)) return '.'
   yield* writeError(process, usage)
   return undefined
 }

@@ -14,7 +14,7 @@ import { JqInterpreter } from '../jq/interpreter'
 import { formatJson, isObject, isTrue, JqError, type Json, jqRefusal } from '../jq/json'
 import { JqCompileError } from '../jq/syntax'
 import { type MemoryTracker, withMemoryTracker } from '../memory'
-import { keyboardOf } from '../terminal-streams'
+import { isInteractive } from '../terminal-streams'
 import { parseDocuments, YqDocument } from './document'
 import { type Loaders, parseExpression } from './parser'
 
@@ -45,7 +45,7 @@ const fileBytesMax = 16 << 20
 
 export const yq: Program = withMemoryTracker(function* (process, memory) {
   const args = process.args.slice(1).map((arg) => arg.replace(/^(-\w*[Iop])=/, '$1'))
-  if (args.length === 0 && keyboardOf(process)) args.push('--help')
+  if (args.length === 0 && isInteractive(process)) args.push('--help')
   const options = yield* parseOptions(process, rules, args)
   if (typeof options === 'number') return options
   if (options.has('V')) {
