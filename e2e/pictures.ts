@@ -12,8 +12,11 @@ import { minimal, Playground } from './page'
 import { recordGif } from './record-gif'
 
 const directory = path.join(import.meta.dirname, '../docs/pictures')
-const cinemaPath = '../src/lessons/examples/topics/apps/01-cinema.md'
-const cinema = summarizeExample(fs.readFileSync(path.join(import.meta.dirname, cinemaPath), 'utf8'))
+const topics = path.join(import.meta.dirname, '../src/lessons/examples/topics')
+const readExample = (file: string) =>
+  summarizeExample(fs.readFileSync(path.join(topics, file), 'utf8'))
+const cinema = readExample('apps/01-cinema.md')
+const liveness = readExample('services/07-liveness.md')
 const viewport = { width: 1280, height: 720 }
 const ANIMATION_BYTES_MAX = 1_500_000
 /** How long requests take to spread over the wires. */
@@ -163,6 +166,22 @@ test('a larger app heals beside its manifest, in light', async ({ browser }) => 
   await page.mouse.move(0, 0)
   await page.waitForTimeout(DOTS_MS)
   await page.screenshot({ path: path.join(directory, 'rows-light.png'), animations: 'disabled' })
+})
+
+test("a line's picture, in light", async ({ browser }) => {
+  const playground = await open(browser, 'light')
+  const { page } = playground
+  await playground.apply(liveness.yaml)
+  await playground.advance('1m')
+  const line = 'kubectl exec live -- rm /usr/share/nginx/html/index.html'
+  await page.locator('.view-lines').click()
+  await page.keyboard.press('ControlOrMeta+Home')
+  await page.getByRole('button', { name: /Show what livenessProbe does/ }).click()
+  await playground.command({ type: 'typeLine', session: 'pictures', line })
+  await playground.advance('25s')
+  await page.mouse.move(0, 0)
+  await page.waitForTimeout(DOTS_MS)
+  await page.screenshot({ path: path.join(directory, 'line-light.png'), animations: 'disabled' })
 })
 
 test('What if?, in light', async ({ browser }) => {
