@@ -86,6 +86,7 @@ const rooms: Sentences<Reasons['placed']> = {
   labelled: ({ detail }) => `, because ${detail} has the right labels now`,
   podEnded: ({ detail }) => `, because ${detail} made room`,
   podChanged: ({ it, was }) => ` after ${it === 'it' ? it : 'they'} ${was} changed`,
+  ungated: ({ detail }) => `, because the scheduling gate ${detail} was removed`,
   claimChanged: ({ detail }) => `, because it can use claim ${detail} now`,
   other: () => '',
 }

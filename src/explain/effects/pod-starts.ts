@@ -70,7 +70,9 @@ function roomOf(waking: CauseStep, pod: Pod): readonly [Reasons['placed'], strin
   const { before, after } = writeOf(waking) ?? {}
   const { kind, name = '' } = waking.object ?? {}
   if (kind === 'Pod' && before) {
-    if (before.metadata.uid === pod.metadata.uid) return ['podChanged', '']
+    const gate = (before as Pod).spec.schedulingGates?.[0]?.name
+    if (before.metadata.uid === pod.metadata.uid)
+      return gate ? ['ungated', gate] : ['podChanged', '']
     return after && isPodActive(after as Pod)
       ? undefined
       : ['podEnded', workloadOf(before as Pod).name]

@@ -84,8 +84,9 @@ function completionOf(object: KubeObject): string | null | undefined {
 export function contrastText(group: ActionGroup, diagnosis: Diagnosis): string | undefined {
   const all = group.changesBy('created', 'updated')
   const entryFor = (one: Change) => entryOf(diagnosis, idOf(one))
-  if (!all.map(entryFor).some((one) => one?.counts && isAlarm(one))) return undefined
   const done = all.filter(({ object }) => completionOf(object))
+  const hasAlarm = all.map(entryFor).some((one) => one?.counts && isAlarm(one))
+  if (!hasAlarm && !(done[0] && all[1] && group.effects.of('restarted')[0])) return undefined
   if (done[0])
     return `Nothing restarts ${titles(done)}, which ${pluralize(done.length, 'has')} succeeded.`
   const ready = all.filter((one) => entryFor(one)?.state === 'ok' && entryFor(one)?.counts?.ready)
@@ -224,7 +225,9 @@ function updateLead(group: ActionGroup, rollouts: readonly Change[]): Statements
   const [replaced] = group.effects.of('ended', 'template')
   if (!replaced || replaced.count <= 1) return undefined
   const how = rule.how ? `, ${rule.how}` : ''
-  return [`${replaced.count} pods of ${rule.workload} were replaced${how}.`, rule.text]
+  const verb =
+    rollouts[0]?.verb === 'rolled-back' ? 'were replaced from an earlier template' : 'were replaced'
+  return [`${replaced.count} pods of ${rule.workload} ${verb}${how}.`, rule.text]
 }
 
 /** Undefined unless two workloads have replaced their pods in different ways. */

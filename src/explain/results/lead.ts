@@ -47,8 +47,7 @@ export function leadOf(group: ActionGroup, accounts: Accounts): Lead {
     ...(outcome
       ? [...longWaits, group.ruleOn('placement')?.text]
       : [isInput && group.ruleOn('update')?.text]),
-    // A line of progress ends with what it waits for.
-    ...counts.map((one) => one && sentencesOf(one).at(-1)),
+    ...counts.map((one) => one && waitSentence(one, text)),
     ...(outcome?.type === 'healed' ? requests : []),
     ...(summary.lead && outcome?.type === 'effect' ? [] : effects),
     ...details,
@@ -58,6 +57,13 @@ export function leadOf(group: ActionGroup, accounts: Accounts): Lead {
   ]).find((one) => one !== text)
   const fits = detail && `${text} ${detail}`.split(' ').length <= wordsMax
   return { text, detail: fits ? detail : '' }
+}
+
+/** A line of progress ends with what it waits for. A pronoun there needs its subject in the headline. */
+function waitSentence(progress: string, headline: string): string | undefined {
+  const [first, ...rest] = sentencesOf(progress)
+  const last = rest.at(-1) ?? first
+  return first !== headline && /^Its?\b/.test(last ?? '') ? first : last
 }
 
 /** Returns the headline, and the statements that give its reason. */

@@ -44,7 +44,7 @@ export interface Reasons {
   /** For `labels`, those that the pod has lost. */
   released: 'labels' | 'orphaned'
   adopted: 'labels'
-  /** A Pending pod got a node. The detail is the node, the claim or the workload that made room. */
+  /** A Pending pod got a node. The detail is the node, the gate, the claim or the workload that changed. */
   placed:
     | 'nodeAdded'
     | 'uncordoned'
@@ -52,6 +52,7 @@ export interface Reasons {
     | 'labelled'
     | 'podEnded'
     | 'podChanged'
+    | 'ungated'
     | 'claimChanged'
     | 'other'
   /** A pod became a ready endpoint, or stopped being one. The detail is the Service's key. */
