@@ -9,7 +9,7 @@ import { effectOn } from '../effects/effect-reader'
 import { effectText } from '../effects/effect-text'
 import { containerEndOf } from '../effects/pod-ends'
 import type { Context, ProbeFailure } from './context'
-import { type Change, type Narrator, subjectOf } from './narrator'
+import { type Change, machineSubjects, type Narrator, subjectOf } from './narrator'
 import { failedProbeOf } from './pod-trouble'
 
 /** The probes whose failure makes the kubelet kill the container, by the reason of their step. */
@@ -28,7 +28,7 @@ export class RestartNarrator implements Narrator {
 
   onAction(step: CauseStep): void {
     const { verb, object, detail, time } = step
-    const { index, failedProbes, crashReasons, backOffEnds, oomScopes } = this.#context
+    const { index, failedProbes, crashReasons, backOffEnds } = this.#context
     if (verb !== 'exit' && verb !== 'probe' && verb !== 'backOff') return
     const key = `${object?.namespace}/${object?.name}`
     if (!index.pods.has(key)) return
@@ -38,7 +38,6 @@ export class RestartNarrator implements Narrator {
       isThrottled,
       lastOutput,
       backOffMicros,
-      oom,
     } = detail as ContainerDetail
     if (backOffMicros)
       backOffEnds.set(key, new Map(backOffEnds.get(key)).set(container, time + backOffMicros))
@@ -47,7 +46,28 @@ export class RestartNarrator implements Narrator {
     if (probe) failedProbes.set(key, { failure: { probe, detail: cause }, time })
     if (verb !== 'exit') return
     crashReasons.set(key, new Map(crashReasons.get(key)).set(container, crashReasonOf(lastOutput)))
-    if (oom) oomScopes.set(key, oom)
+    this.#narrateOomKill(step)
+  }
+
+  /** Narrates a kill by the OOM killer of a full node, which no status tells from that at a limit. */
+  #narrateOomKill({ object, detail, machine }: CauseStep): void {
+    const context = this.#context
+    const key = `${object?.namespace}/${object?.name}`
+    const pod = context.index.pods.get(key)
+    const { oom } = detail as ContainerDetail
+    if (!oom || !pod) return
+    const before = context.oomScopes.get(key)
+    context.oomScopes.set(key, oom)
+    // A crash loop has its own caption.
+    if (oom !== 'node' || before === 'node') return
+    context.group(`oom ${machine}`, key, ({ length }) => ({
+      tone: 'bad',
+      reason: 'OOMKilled',
+      mark: 'failure',
+      text: `${machine} ran out of memory, so the kernel killed ${length === 1 ? `a container of pod ${pod.metadata.name}` : `containers of ${length} pods`}.`,
+      subjects: [subjectOf(pod), ...machineSubjects([machine])],
+      namespace: pod.metadata.namespace,
+    }))
   }
 
   onWrite(change: Change): void {
