@@ -26,8 +26,16 @@ export function bindShortcuts(session: Session): () => void {
     '$mod+KeyK': (event) => togglePalette(page, event),
     Escape: shortcutHandler(page, escapes.closeLast),
   })
+  // Monaco would take the key as the start of a chord.
+  const beforeMonaco = (event: KeyboardEvent) => {
+    if (!(event.target instanceof Element && event.target.closest('.monaco-editor'))) return
+    event.stopPropagation()
+    togglePalette(page, event)
+  }
+  const unbindEarly = bindKeys(page, { '$mod+KeyK': beforeMonaco }, { capture: true })
   return () => {
     escapes.stop()
+    unbindEarly()
     unbind()
   }
 }
