@@ -1,6 +1,7 @@
 // The one image whose registry asks for a login, and the logins that pull Secrets offer for it.
 import { decodeBase64 } from '../../std/base64'
 import { parseJson } from '../../std/json'
+import { type Fields, isPlainObject } from '../../std/plain-object'
 import type { Secret } from '../generated/core-v1'
 import { splitRegistry } from './image-reference'
 
@@ -16,10 +17,7 @@ export function isPrivateImage(image: string): boolean {
   return host === 'docker.io' && path.split(/[:@]/)[0] === PRIVATE_REPOSITORY
 }
 
-type Fields = { readonly [name: string]: unknown }
-
-const fieldsOf = (value: unknown): Fields =>
-  typeof value === 'object' && value ? (value as Fields) : {}
+const fieldsOf = (value: unknown): Fields => (isPlainObject(value) ? value : {})
 
 /** Returns a Secret's entries by server. The kubelet ignores Secrets of other types. */
 function entriesOf({ type, data = {} }: Secret): Fields {
