@@ -114,7 +114,7 @@ export class LoopbackNetwork extends ContainerNetwork {
   /** Also resets the local connections to the port. */
   override close(port: number, protocol?: Transport): void {
     super.close(port, protocol)
-    this.#env.host.withdraw(hostServerName(port))
+    if (protocol !== 'udp') this.#env.host.withdraw(hostServerName(port))
     for (const [result, pendingPort] of this.#pendingRequests) {
       if (pendingPort === port) result.resolve({ ok: false, fault: 'reset' })
     }

@@ -36,7 +36,8 @@ it.each([
     /Forwarding from 0.0.0.0:8082 -> 80.*Welcome to nginx/s,
   ],
   ['sleep 1; curl -sS 172.30.1.2:8082', 'Failed to connect'],
-  ['k port-forward --address web web 80', 'error: web is not a valid IP'],
+  ['k port-forward --address web:80 web 80', 'error: web:80 is not a valid IP'],
+  ['ssh -B eth0 -l bob node01 hostname', /^node01\n.*doesn't simulate -B and -l/],
   ['docker pull', /requires 1 argument\n\nUsage: {2}docker pull .OPTIONS. NAME/],
   // biome-ignore lint/suspicious/noTemplateCurlyInString: a shell's expansion
   ['true | false; true; echo ${PIPESTATUS[@]}', /^0\n$/],

@@ -87,7 +87,7 @@ const rooms: Sentences<Reasons['placed']> = {
   podEnded: ({ detail }) => `, because ${detail} made room`,
   podChanged: ({ it, was }) => ` after ${it === 'it' ? it : 'they'} ${was} changed`,
   ungated: ({ detail }) => `, because the scheduling gate ${detail} was removed`,
-  claimChanged: ({ detail }) => `, because it can use claim ${detail} now`,
+  claimChanged: ({ detail }) => `, because claim ${detail} can be used now`,
   other: () => '',
 }
 

@@ -88,9 +88,9 @@ function countText({ changes, incident }: ActionGroup, workloads: readonly Entry
   const { wanted = 0, ready = 0, old, reportedReady } = entry.counts ?? {}
   const name = entry.object?.name
   if (entry.wait?.type === 'schedule') return `CronJob ${name} waits for its schedule.`
-  const { object: job, verb } = changes.get(entry.id) ?? {}
-  if (job?.kind === 'Pod' && verb === 'deleted') return `Pod ${name} is Terminating.`
-  if (job?.kind === 'Job') return jobText(job as Job)
+  const { object, verb } = changes.get(entry.id) ?? {}
+  if (object?.kind === 'Pod' && verb === 'deleted') return `Pod ${name} is Terminating.`
+  if (object?.kind === 'Job') return jobText(object as Job)
   if (entry.object?.kind.endsWith('Job')) return `${entry.object.kind} ${name} is starting a pod.`
   // Until its controller has seen the new template, the diagnosis counts no pod as old.
   if (isRollout(entry) && old === undefined && entry.cause?.type === 'reconciling')

@@ -2,6 +2,7 @@
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { Status } from '../../../api/generated/meta-v1'
 import { withPort } from '../../../api/machinery/address-range'
+import { ipFamily } from '../../../api/machinery/ip-addresses'
 import { resourcePath } from '../../../api/object'
 import { PODS } from '../../../api/resources'
 import type { Connection, ConnectionFrame } from '../../../client/connection'
@@ -9,7 +10,6 @@ import { Channel, Future, type Task, wait } from '../../../sim/task'
 import type { Bytes } from '../../../std/bytes'
 import { ignoredGap } from '../../../std/gap'
 import { goQuote } from '../../../std/go-text'
-import { parseIpv4 } from '../../../std/ipv4'
 import {
   type HttpRequest,
   type HttpResponse,
@@ -42,9 +42,7 @@ export const randomPort = (env: Environment): number => minRandomPort + env.rand
 /** Returns the addresses of `--address`, and whether only this computer can reach them. */
 export function* listenAddresses(call: Call, names: readonly string[]) {
   const addresses = names.flatMap((name) => (name === 'localhost' ? ['127.0.0.1', '::1'] : name))
-  const invalid = addresses.find(
-    (address) => parseIpv4(address) === undefined && !address.includes(':'),
-  )
+  const invalid = addresses.find((address) => !ipFamily(address))
   if (invalid !== undefined) throw new CliFailure(`${invalid} is not a valid IP`)
   const others = addresses.filter((address) => !/^(127\.|::1$)/.test(address))
   const single = others.find((address) => address !== '0.0.0.0' && address !== '::')

@@ -105,6 +105,11 @@ it.each([
   expect(container(image).start(args)).toEqual([name])
 })
 
+it('psql skips the value of an ignored long option', () => {
+  const server = container('library/postgres:17')
+  expect(server.run('psql --pset --zzz').stderr).toContain("doesn't simulate --pset, so")
+})
+
 it('getent and telnet have a notice for a flag, and skip its value', () => {
   const getent = container('library/debian:bookworm').run('getent -s files passwd root')
   expect(getent.stderr).toContain("doesn't simulate -s, so")
