@@ -127,7 +127,10 @@ test('a class joins, votes, gets help, breaks the cluster, and hands in results'
     await vote(bo, 'A')
     await expect(teacher.getByTestId('slide-voted')).toHaveText('2 of 2 voted')
     await expect(teacher.getByTestId('slide-votes')).toHaveCount(0)
-    await expect(ada.getByTestId('ballot')).toHaveCount(0)
+    await expect(ada.getByTestId('ballot')).toContainText('You voted for C.')
+    await vote(ada, 'B')
+    await button(teacher, 'Show votes').click()
+    await expect(teacher.getByTestId('slide-votes')).toHaveText([/^50%/, /^50%/, /^0%/])
     expect(await axeViolations(ada, '.class-bars')).toEqual([])
     await button(teacher, 'Vote again').click()
     for (const student of [ada, bo]) {
@@ -144,6 +147,31 @@ test('a class joins, votes, gets help, breaks the cluster, and hands in results'
     await button(teacher, /^Show result/).click()
     await expect(bo.getByTestId('ballot')).toContainText('What happened: A.')
     await teacher.getByTestId('leave-presenter').click()
+  })
+
+  await test.step('a student changes her vote in an example, and votes again', async () => {
+    const choices = ada.getByTestId('example-choice')
+    const shares = teacher.getByTestId('example-choice')
+    await teacher.evaluate(() => location.assign('#example=pod'))
+    await teacher.getByTestId('example-next').click()
+    await inClass(teacher, 'Bring everyone here…', 'Bring everyone')
+    await inClass(teacher, 'Ask')
+    await button(teacher, 'Show votes').click()
+    await choices.first().click()
+    await expect(shares).toHaveText([/\D100%$/, /\D0%$/, /\D0%$/])
+    await choices.last().click()
+    await expect(shares).toHaveText([/\D0%$/, /\D0%$/, /\D100%$/])
+
+    await button(teacher, 'Vote again').click()
+    await button(teacher, 'Show votes').click()
+    await expect(ada.getByRole('complementary', { name: 'Class' })).toContainText('Second vote')
+    await expect(ada.getByTestId('ballot')).toHaveCount(0)
+    await expect(teacher.getByTestId('slide-voted')).toHaveText('0 of 2 voted')
+    await choices.last().click()
+    await vote(bo, 'A')
+    await expect(shares).toHaveText([/\D50%$/, /\D0%$/, /\D50%$/])
+    await teacher.getByTestId('leave-presenter').click()
+    for (const page of [teacher, ada]) await page.getByTestId('leave-example').click()
   })
 
   await test.step('the teacher asks a question of their own', async () => {

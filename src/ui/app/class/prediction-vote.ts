@@ -1,17 +1,24 @@
-// Makes a student's prediction in the lesson their vote, and their vote the prediction.
+// Makes a student's prediction in a lesson or an example their vote, and their vote the prediction.
 import type { Poll } from '../../../class/state'
 import type { StudentClient } from '../../../class/student-client'
 import { answerQuestion } from '../../lessons/lesson-actions'
 import { questionOf } from '../../lessons/presenter/votes'
 import { progressIn } from '../../lessons/progress'
 import type { Page } from '../../session/owners/page'
-import { exampleStore, frontLessonOf } from '../../session/teaching/open-example'
+import { exampleStore, frontLessonOf, type ShownExample } from '../../session/teaching/open-example'
 import { lessonStore, type OpenLesson, phaseOf } from '../../session/teaching/open-lesson'
 
-/** Whether the lesson takes the student's vote, so that the page needs no ballot. */
-export const isAskedInLesson = (poll: Poll, open: OpenLesson): boolean =>
-  poll.step === questionOf(open) &&
-  (phaseOf(open) === 'question' || (typeof open.answer === 'number' && !poll.isSecondRound))
+/** Whether the lesson has the student's vote, so that the page needs no ballot. An example has a `slide`. */
+export function isAskedInLesson(
+  poll: Poll,
+  open: OpenLesson,
+  slide?: ShownExample['slide'],
+): boolean {
+  if (poll.step !== questionOf(open)) return false
+  const showsChoices = slide ? slide === 'task' : phaseOf(open) === 'question'
+  const isFinal = poll.isClosed === true && !poll.isSecondRound && typeof open.answer === 'number'
+  return showsChoices || isFinal
+}
 
 export function syncPredictions(page: Page, client: StudentClient): void {
   const sync = (before?: OpenLesson) => {
@@ -21,17 +28,20 @@ export function syncPredictions(page: Page, client: StudentClient): void {
     const [{ poll }, { vote }] = [board, membership]
     if (!open || opening || !poll || status === 'replaced') return
     const isHere = poll.step === questionOf(open)
-    if (vote?.poll === poll.id) {
-      if (isHere && !example) answerQuestion(page, vote.choice)
-      else if (isHere && open.answer === undefined) example?.predict(vote.choice)
-      return
-    }
-    // A second round counts only a prediction that is made during it.
-    if (poll.isSecondRound && !(before && isAskedInLesson(poll, before))) return
-    const [lessonId = '', step] = poll.step.split(' ')
-    const stored = progressIn(page, lessonId).steps[Number(step)]?.prediction
-    const answer = isHere ? open.answer : lessonId === open.source.id && stored
-    if (typeof answer === 'number') client.vote(answer)
+    const voted = vote?.poll === poll.id ? vote.choice : undefined
+    const isJustChosen =
+      isHere && before && questionOf(before) === poll.step && before.answer !== open.answer
+    if (isJustChosen && typeof open.answer === 'number') {
+      if (open.answer !== voted) client.vote(open.answer)
+    } else if (voted === undefined && !poll.isSecondRound) {
+      const [lessonId = '', step] = poll.step.split(' ')
+      const stored = progressIn(page, lessonId).steps[Number(step)]?.prediction
+      const answer = isHere ? open.answer : lessonId === open.source.id && stored
+      if (typeof answer === 'number') client.vote(answer)
+    } else if (isHere && example) {
+      // The example's choices are the ballot, so a second round begins with none chosen.
+      if (!poll.isClosed || open.answer === undefined) example.predict(voted)
+    } else if (isHere && voted !== undefined) answerQuestion(page, voted)
   }
   lessonStore(page).subscribe((_, before) => sync(before.open))
   exampleStore(page).subscribe((_, before) => sync(before.shown?.step))

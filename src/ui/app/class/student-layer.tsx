@@ -7,6 +7,7 @@ import { Ballot } from '../../join/ballot'
 import { useClassProblem } from '../../join/class-status'
 import { usePage } from '../../session/owners/contexts'
 import { lessonTabStore } from '../../session/teaching/lesson-tab'
+import { exampleStore } from '../../session/teaching/open-example'
 import { lessonStore } from '../../session/teaching/open-lesson'
 import { Offer } from '../../session/view/offer'
 import { postponedStore } from './destination'
@@ -48,12 +49,15 @@ export default function StudentLayer() {
 
 function Question({ client }: { readonly client: StudentClient }) {
   const poll = useStore(client.store, ({ board }) => board.poll)
-  const isInLesson = lessonStore.use(({ open }) => poll && open && isAskedInLesson(poll, open))
+  const slide = exampleStore.use(({ shown }) => shown?.slide)
+  const isInLesson = lessonStore.use(
+    ({ open }) => poll && open && isAskedInLesson(poll, open, slide),
+  )
   if (!isInLesson) return <Ballot client={client} />
   if (poll?.isClosed) return null
   return (
     <p role="status" className="class-note tone-blue">
-      The class is voting. Your prediction in the lesson is your vote.
+      {poll?.isSecondRound ? 'Second vote.' : 'The class is voting.'} Your prediction is your vote.
     </p>
   )
 }

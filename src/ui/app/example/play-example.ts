@@ -81,7 +81,7 @@ function show(page: Page): void {
   const { home } = page
   const store = exampleStore(home)
   const earlier = store.getState().shown?.page
-  const predict = (answer: number) => {
+  const predict = (answer: number | undefined) => {
     const { open } = playbackStore(page).getState()
     if (open && !open.requests.hasRun && open.answer !== answer)
       playerOf(page).playback?.update({ answer })

@@ -12,7 +12,8 @@ export interface ShownExample {
   readonly step: OpenLesson | undefined
   /** Which part of the step is in view. */
   readonly slide: 'intro' | 'task' | 'run' | 'answer'
-  predict(choice: number): void
+  /** Undefined clears the prediction. */
+  predict(choice: number | undefined): void
 }
 
 interface ExampleState {
