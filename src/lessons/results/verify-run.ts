@@ -91,8 +91,10 @@ async function differsFromSolution(status: StepStatus, run: RecordedRun, verifie
   return !isAsIntended(status, solution?.answer)
 }
 
-export const isEarned = ({ doneAt, isPlayed }: VerifiedStep): boolean =>
-  doneAt !== undefined && !isPlayed
+export const isEarned = ({
+  doneAt,
+  isPlayed,
+}: Pick<VerifiedStep, 'doneAt' | 'isPlayed'>): boolean => doneAt !== undefined && !isPlayed
 
 /** Plays the lesson's `Start` with the run's seed, and then only the student's inputs. */
 function replayInputs(file: RecordedRun, start: Start, verifier: Verifier): Promise<Replay> {

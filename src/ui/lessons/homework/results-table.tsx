@@ -6,9 +6,9 @@ import type { AttemptReport } from '../../../lessons/exam/attempt'
 import { formatScore, percentOf } from '../../../lessons/exam/score'
 import type { VerifiedExam } from '../../../lessons/exam/verify-exam'
 import type { ResultRow, Scores } from '../../../lessons/results/result-rows'
-import { isEarned } from '../../../lessons/results/verify-run'
 import { Button } from '../../base/controls/button'
 import { usePage } from '../../session/owners/contexts'
+import { labelRuns } from './run-labels'
 import { OUTCOME_WORDS, OutcomeIcon } from './step-outcome'
 import { openStudentRun } from './student-run'
 
@@ -53,9 +53,6 @@ function Row({ row, isExam }: { readonly row: ResultRow; readonly isExam: boolea
   const page = usePage()
   const { name, fileName, status, reason, scores, notes, runs } = row
   const { Icon, color } = STATUS_MARKS[status]
-  const ordered = runs
-    .map(({ run, steps }) => ({ run, step: (steps.find(isEarned) ?? steps[0])?.step ?? 0 }))
-    .sort((a, b) => a.step - b.step)
   return (
     <tr className="border-t border-line" data-testid="result" data-verified={scores !== undefined}>
       <th scope="row" className={`${CELL} font-normal wrap-anywhere`}>
@@ -75,19 +72,16 @@ function Row({ row, isExam }: { readonly row: ResultRow; readonly isExam: boolea
       {scores && isExam && <AttemptCell attempt={scores.attempt} />}
       {scores && (
         <td className={`${CELL} space-y-1`}>
-          {ordered.map(({ run, step }, index) => {
-            const label = runs.length > 1 ? `Open step ${step + 1}` : 'Open'
-            return (
-              <Button
-                key={index}
-                className="flex whitespace-nowrap"
-                aria-label={`${label}: ${name || fileName}`}
-                onClick={() => openStudentRun(page, name || fileName, run)}
-              >
-                {label}
-              </Button>
-            )
-          })}
+          {labelRuns(runs).map(({ run, label }) => (
+            <Button
+              key={label}
+              className="flex whitespace-nowrap"
+              aria-label={`${label}: ${name || fileName}`}
+              onClick={() => openStudentRun(page, name || fileName, run)}
+            >
+              {label}
+            </Button>
+          ))}
         </td>
       )}
     </tr>
