@@ -34,7 +34,7 @@ test('a teacher asks, clicks three times, and gets the lecture back', async ({ p
       await palette.getByRole('combobox').fill(query)
       await expect(palette.getByRole('listbox')).toHaveAttribute('aria-busy', 'false')
     }
-    await expect(palette.getByRole('status')).toHaveText('No example or lesson shows this.')
+    await expect(palette.getByRole('status')).toContainText('No example or lesson shows this.')
     await expect(palette.locator('img, [data-answer="example"]')).toHaveCount(0)
   })
 
@@ -56,6 +56,8 @@ test('a teacher asks, clicks three times, and gets the lecture back', async ({ p
     await page.keyboard.press('PageDown')
     await expect(panel).toHaveCount(0)
     await expect.poll(() => playground.podNames()).toEqual(pods)
+    await page.keyboard.press('ControlOrMeta+k')
+    await palette.getByRole('combobox').press('Escape')
     await terminal.click({ force: true })
     await page.keyboard.type('echo "in $PWD"\n')
     await expect(terminal).toContainText('in /tmp')

@@ -120,5 +120,16 @@ test('two players in an article on another origin run only in view, and touch no
   }
   await input.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
   await expect.poll(scrolled).toBeLessThan(before)
+
+  await test.step("an example that loads leaves the focus in the article's field", async () => {
+    const html = `<input><iframe id="example" src="${baseURL}/player.html#example=pod"></iframe>`
+    await page.evaluate((added) => {
+      document.body.insertAdjacentHTML('beforeend', added)
+      document.querySelector('input')?.focus()
+    }, html)
+    await expect(page.frameLocator('#example').getByTestId('example-next')).toBeAttached()
+    await page.keyboard.type('my notes')
+    await expect(page.getByRole('textbox')).toHaveValue('my notes')
+  })
   expect(errors).toEqual([])
 })

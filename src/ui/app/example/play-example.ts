@@ -5,6 +5,7 @@ import { parseLesson } from '../../../lessons/format/parse-lesson'
 import { isInOverlay } from '../../base/input/shortcut-handler'
 import { storageKey } from '../../base/saved-data'
 import { sessionItems } from '../../base/session-items'
+import { shellStore } from '../../commands/shell/shell-state'
 import { openExampleTab } from '../../editor/editor-commands'
 import { findTab } from '../../editor/tabs/tabs'
 import { filesAt } from '../../lessons/example/excerpt'
@@ -95,6 +96,8 @@ function show(page: Page): void {
     updateTabs(page, open)
   }
   void flushRun(home)
+  // Otherwise the user's terminal would take the focus when it comes back into view.
+  shellStore(home.shown).setState({ takesFocus: false })
   store.setState({ opening: undefined })
   earlier?.close()
   publish(playbackStore(page).getState().open)

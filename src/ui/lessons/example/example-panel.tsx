@@ -46,7 +46,10 @@ export function ExamplePanel({ open, playback, exit, endLabel, onEdit, isBrief }
   const hasOutput = hasRun && all.some(isPointOf)
   const { label, move } = exampleForward(open)
   const button = useRef<HTMLButtonElement>(null)
-  useEffect(() => button.current?.focus({ preventScroll: true }), [])
+  useEffect(() => {
+    // A frame must not take the focus from the page that embeds it.
+    if (self === top || document.hasFocus()) button.current?.focus({ preventScroll: true })
+  }, [])
   return (
     <section
       className="example enlarged"
