@@ -5,9 +5,10 @@ import type { Answer } from '../../lessons/search/search-index'
 import { supports } from '../session/capabilities'
 import { usePage } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'
-import { isExamRunning, lessonStore } from '../session/teaching/open-lesson'
+import { hidesExamples } from '../session/teaching/open-example'
 
 const MANUAL_SECTIONS_MAX = 3
+const NOT_SHOWN = 'No example or lesson shows this. The search works only in English.'
 
 interface Searches {
   readonly shown: AnswerSearch
@@ -24,8 +25,7 @@ export interface FoundAnswers {
 
 /** Undefined if the user may open examples and lessons now. */
 function restrictionOf({ home }: Page): string | undefined {
-  const { open } = lessonStore(home).getState()
-  if (open && (open.lesson.isChallenge || isExamRunning(open)))
+  if (hidesExamples(home))
     return 'During a challenge or an exam, the search finds no examples or lessons.'
   return supports(home.shown, 'lessons')
     ? undefined
@@ -49,7 +49,7 @@ export function useAnswers(query: string): FoundAnswers {
     const restriction = restrictionOf(page)
     const shown = restriction ? [] : searches.shown.find(query)
     const sections = searches.manual?.find(query).slice(0, MANUAL_SECTIONS_MAX) ?? []
-    const excuse = shown[0] ? undefined : (restriction ?? 'No example or lesson shows this.')
+    const excuse = shown[0] ? undefined : (restriction ?? NOT_SHOWN)
     return { answers: [...shown, ...sections], isLoading: false, excuse }
   }, [isAsked, query, searches])
 }

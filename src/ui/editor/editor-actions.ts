@@ -2,6 +2,7 @@ import { withWorkersOf } from '../../lessons/examples/example'
 import { inGroup, type PageAction } from '../commands/action'
 import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'
+import { hidesExamples } from '../session/teaching/open-example'
 import { unlessHidden } from '../session/teaching/spoilers'
 import { viewStore } from '../session/view/view-settings'
 import { editorLinkOf } from '../session/work/editor-link'
@@ -145,6 +146,7 @@ export function editorActions(page: Page): readonly PageAction[] {
  * Returns one "Open example" action per example. The examples are loaded lazily on the first call.
  */
 export async function exampleActions({ page, lab }: Session): Promise<readonly PageAction[]> {
+  if (hidesExamples(page)) return []
   const { examples } = await import('../../lessons/examples/catalog')
   return examples.map((example) => ({
     id: `example ${example.id}`,

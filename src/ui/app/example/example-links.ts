@@ -2,7 +2,9 @@
 import { useEffect } from 'react'
 import { trimLink } from '../../base/sharing/trim-link'
 import { usePage } from '../../session/owners/contexts'
+import { waitFor } from '../../session/sources/wait-for'
 import { storedExampleText } from '../../session/teaching/open-example'
+import { lessonStore } from '../../session/teaching/open-lesson'
 
 export function useExampleLinks(): void {
   const page = usePage()
@@ -12,7 +14,11 @@ export function useExampleLinks(): void {
       const [, id, step = '1'] = /^#example=([^&]*)(?:&step=(\d+))?/.exec(trimLink(hash)) ?? []
       if (id === undefined) return false
       history.replaceState(history.state, '', pathname + search)
-      void page.features.playExample?.({ id, step: Math.max(0, Number(step) - 1) })
+      // The lesson from before a reload may turn out to be a challenge or an exam.
+      const lesson = lessonStore(page)
+      void waitFor([lesson], () => !lesson.getState().restoring).then(() =>
+        page.features.playExample?.({ id, step: Math.max(0, Number(step) - 1) }),
+      )
       return true
     }
     if (!readFragment() && storedExampleText() !== null)

@@ -4,12 +4,13 @@ import { StudentClient } from '../../../class/student-client'
 import { examples, loadExample } from '../../../lessons/examples/catalog'
 import { web } from '../../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../../testing/page/page'
+import { exampleActions } from '../../editor/editor-actions'
 import { openInEditor } from '../../editor/editor-commands'
 import { openLesson } from '../../lessons/opening'
 import { loadBuiltInLesson } from '../../lessons/sources'
 import { flushRun } from '../../session/runs/persist-run'
 import { allRuns } from '../../session/runs/storage'
-import { frontLessonOf } from '../../session/teaching/open-example'
+import { EXAMPLES_HIDDEN, frontLessonOf } from '../../session/teaching/open-example'
 import { lessonStore } from '../../session/teaching/open-lesson'
 import { openDestination } from '../class/destination'
 import { syncPredictions } from '../class/prediction-vote'
@@ -97,6 +98,23 @@ it("takes a student's vote as the example's prediction", async () => {
   client.store.setState({ board: { poll } })
   client.vote(1)
   await page.shows(() => expect(frontLessonOf(page.owner)?.answer).toBe(1))
+})
+
+it('offers no example during a challenge, and plays only one that the teacher sends', async () => {
+  const page = await renderPage({ spec })
+  void openLesson(page.owner, (await loadBuiltInLesson('healthy-pods-no-site'))!)
+  await page.shows(() => page.get('lesson'))
+  expect(await exampleActions(page.session)).toEqual([])
+  await page.click('examples')
+  await page.shows(() => expect(page.text('gallery')).toContain(EXAMPLES_HIDDEN))
+  expect(page.has('example')).toBe(false)
+  await page.press('{Enter}{Shift>}{Enter}{/Shift}{Escape}')
+  location.hash = '#example=pod'
+  await page.shows(() => expect(page.text('notice')).toContain(EXAMPLES_HIDDEN))
+  expect(page.has('example-panel')).toBe(false)
+
+  void openDestination(page.owner, JSON.stringify({ example: await loadExample('pod') }))
+  await untilShown(page, 'pod', 'task')
 })
 
 it('starts the visitors of a stored tab whose example has another hint now', async () => {

@@ -17,7 +17,13 @@ import type { ExampleRequest } from '../../session/owners/features'
 import { Page } from '../../session/owners/page'
 import { perPage } from '../../session/owners/stores'
 import { flushRun } from '../../session/runs/persist-run'
-import { exampleStore, leaveExample, storedExampleText } from '../../session/teaching/open-example'
+import {
+  EXAMPLES_HIDDEN,
+  exampleStore,
+  hidesExamples,
+  leaveExample,
+  storedExampleText,
+} from '../../session/teaching/open-example'
 import { isExamRunning, type LessonSource, lessonStore } from '../../session/teaching/open-lesson'
 import { storyStore } from '../../session/teaching/story-state'
 import { notify } from '../../session/view/ui-state'
@@ -33,6 +39,8 @@ export async function playExample(from: Page, request: ExampleRequest): Promise<
   const report = (text: string) => notify(store.getState().shown?.page ?? home, text, 'bad')
   const { open } = lessonStore(home).getState()
   if (open && isExamRunning(open)) return report("Examples don't play during an exam.")
+  // The user's own text may play during a challenge, and so may what the teacher sends.
+  if ('id' in request && hidesExamples(home)) return report(EXAMPLES_HIDDEN)
   const listed = 'id' in request ? findExample(request.id) : undefined
   if (listed?.script) return void openExampleTab(leaveExample(home), listed)
   const page = new Page({

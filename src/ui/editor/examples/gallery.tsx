@@ -10,7 +10,8 @@ import { small } from '../../base/window-width'
 import { useAnswers } from '../../commands/answers'
 import { YamlText } from '../../marks/yaml-text'
 import { usePage } from '../../session/owners/contexts'
-import { leaveExample } from '../../session/teaching/open-example'
+import { EXAMPLES_HIDDEN, hidesExamples, leaveExample } from '../../session/teaching/open-example'
+import { lessonStore } from '../../session/teaching/open-lesson'
 import { openDialog } from '../../session/view/ui-state'
 import { openExampleTab, requestEditorAction } from '../editor-commands'
 import { HintText } from './hint-text'
@@ -26,12 +27,17 @@ export default function Gallery() {
   const { lab } = page.home.shown
   const { answers, isLoading, excuse } = useAnswers(text)
   const isSearch = text.trim() !== ''
+  const isHidden = lessonStore.use(() => hidesExamples(page))
   const found = useMemo(() => {
+    if (isHidden) return []
     const answering = answers.flatMap(
       ({ kind, id }) => (kind === 'example' && findExample(id)) || [],
     )
     return (isSearch ? answering : examples).map((one) => withWorkersOf(lab.get(), one))
-  }, [lab, answers, isSearch])
+  }, [lab, answers, isSearch, isHidden])
+  const whyEmpty = isHidden
+    ? EXAMPLES_HIDDEN
+    : (excuse ?? 'No example shows this, but a lesson in Learn does.')
   const [selectedId, setSelectedId] = useState<string>()
   const selected = found.find(({ id }) => id === selectedId) ?? found[0]
   const listId = useId()
@@ -155,11 +161,7 @@ export default function Gallery() {
             )
           })}
           {found.length === 0 && (
-            <p className="p-3 text-[13px] text-muted">
-              {isLoading
-                ? 'Searching…'
-                : (excuse ?? 'No example shows this, but a lesson in Learn does.')}
-            </p>
+            <p className="p-3 text-[13px] text-muted">{isLoading ? 'Searching…' : whyEmpty}</p>
           )}
         </div>
         {selected && (

@@ -4,7 +4,7 @@ import { storageKey } from '../../base/saved-data'
 import { sessionItems } from '../../base/session-items'
 import type { Page } from '../owners/page'
 import { homeStore } from '../owners/stores'
-import { lessonStore, type Opening, type OpenLesson } from './open-lesson'
+import { isExamRunning, lessonStore, type Opening, type OpenLesson, phaseOf } from './open-lesson'
 
 export interface ShownExample {
   readonly page: Page
@@ -35,6 +35,17 @@ export const useIsSetAside = (page: Page): boolean => exampleStore.use(() => isS
 export function frontLessonOf(page: Page): OpenLesson | undefined {
   const { shown } = exampleStore(page).getState()
   return shown ? shown.step : lessonStore(page.home).getState().open
+}
+
+export const EXAMPLES_HIDDEN = 'Examples are hidden during a challenge or an exam.'
+
+/** Whether an exam runs, or a challenge is unsolved. An example could give their solutions away. */
+export function hidesExamples({ home }: Page): boolean {
+  const { open } = lessonStore(home).getState()
+  if (!open) return false
+  if (open.lesson.exam) return isExamRunning(open)
+  const isSolved = open.status.step === open.lesson.steps.length - 1 && phaseOf(open) === 'done'
+  return open.lesson.isChallenge && !isSolved
 }
 
 /** Ends any example, and returns the user's own page. */
