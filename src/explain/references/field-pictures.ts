@@ -4,103 +4,127 @@
 import type { PodSpec, Volume } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import type { FieldPath } from '../../lab/diagnosis/diagnosis'
-import type { CloseUp, Mark } from '../../lab/lessons/stage-direction'
+import type { CloseUpParts, Mark, WiresPart } from '../../lab/lessons/mark'
 import { fieldOf } from '../../std/plain-object'
 import { typeOf } from './object-type'
 import { templateOf } from './pod-template'
 
-/** A close-up, the wires of a rule in App, or a subject's permissions in Details. */
-export interface FieldPicture {
-  readonly kind: CloseUp['kind'] | 'wires' | 'permissions'
-  readonly mark: Mark
+interface Parts extends CloseUpParts {
+  readonly wires: WiresPart
+  readonly permissions: 'rules' | 'roleRef' | 'subjects'
 }
 
-/**
- * A path and all below it. `a|b` matches either key, and `*` any key or index. The mark's part is the
- * last key that isn't a `*`, unless the row names another. Its item is the last `*`.
- */
-type Row = readonly [path: string, kind: FieldPicture['kind'] | 'volume', part?: string]
+/** A close-up, the wires of a rule in App, or a subject's permissions in Details. */
+export type FieldPicture<Kind extends keyof Parts = keyof Parts> = {
+  [kind in Kind]: { readonly kind: kind; readonly mark: Mark<Parts[kind]> }
+}[Kind]
 
-/** In each table, the first row that matches counts. `volume` leaves the picture to a volume's type. */
+/**
+ * A path and all below it. `a|b` matches either key, and `*` any key or index, which becomes the
+ * mark's item. In each table, the first row that matches counts.
+ */
+type Row<Kind extends keyof Parts = keyof Parts> = {
+  [kind in Kind]: readonly [path: string, kind: kind, part: Parts[kind]]
+}[Kind]
+
+/** Returns the rows of fields whose parts have the same names. `@` in `path` stands for the name. */
+function fields<Kind extends keyof Parts>(
+  path: string,
+  kind: Kind,
+  parts: readonly Parts[Kind][],
+): readonly Row<Kind>[] {
+  return parts.map((part): Row<Kind> => [path.replace('@', part), kind, part])
+}
+
+/** `volumePicture` gives some types of volume another close-up. */
 const containerRows: readonly Row[] = [
   ['image|imagePullPolicy', 'pod', 'image'],
   ['command|args', 'pod', 'command'],
-  ['startupProbe|livenessProbe|readinessProbe|lifecycle|restartPolicy', 'pod'],
-  ['resources.limits', 'pod'],
-  ['resources.requests.*', 'scheduler'],
-  ['resources.requests', 'scheduler'],
+  ...fields('@', 'pod', ['startupProbe', 'livenessProbe', 'readinessProbe']),
+  ...fields('@', 'pod', ['lifecycle', 'restartPolicy']),
+  ['resources.limits', 'pod', 'limits'],
+  ['resources.requests.*', 'scheduler', 'requests'],
+  ['resources.requests', 'scheduler', 'requests'],
   ['ports.*', 'service', 'containerPort'],
   ['ports', 'service', 'containerPort'],
-  ['env|envFrom.*', 'configuration'],
-  ['env|envFrom', 'configuration'],
-  ['volumeMounts.*', 'volume'],
+  ...fields('@.*', 'configuration', ['env', 'envFrom']),
+  ...fields('@', 'configuration', ['env', 'envFrom']),
+  ['volumeMounts.*', 'pod', 'volume'],
 ]
 
 const podRows: readonly Row[] = [
-  ['initContainers|restartPolicy', 'pod'],
+  ...fields('@', 'pod', ['initContainers', 'restartPolicy']),
   ['terminationGracePeriodSeconds', 'pod', 'lifecycle'],
-  ['nodeSelector|affinity|tolerations|topologySpreadConstraints', 'scheduler'],
-  ['priorityClassName', 'scheduler'],
-  ['volumes.*', 'volume'],
+  ...fields('@', 'scheduler', ['nodeSelector', 'affinity', 'tolerations']),
+  ...fields('@', 'scheduler', ['topologySpreadConstraints', 'priorityClassName']),
+  ['volumes.*', 'pod', 'volume'],
 ]
 
-const jobFields = 'completions|parallelism|backoffLimit'
-const replicas: Row = ['spec.replicas', 'controller']
-const updateStrategy: Row = ['spec.updateStrategy', 'controller', 'strategy']
+const jobFields = ['completions', 'parallelism', 'backoffLimit'] as const
+const replicas: Row = ['spec.replicas', 'controller', 'replicas']
+const updateStrategy: Row = ['spec.updateStrategy', 'controller', 'updateStrategy']
 const dataRows: readonly Row[] = [
   ['data|stringData|binaryData.*', 'configuration', 'data'],
   ['data|stringData|binaryData', 'configuration', 'data'],
-  ['immutable', 'configuration'],
+  ['immutable', 'configuration', 'immutable'],
 ]
 const routeRows: readonly Row[] = [
-  ['spec.rules.*', 'wires'],
-  ['spec.rules', 'wires'],
+  ['spec.rules.*', 'wires', 'rules'],
+  ['spec.rules', 'wires', 'rules'],
 ]
-const roleRows: readonly Row[] = [['rules', 'permissions']]
-const bindingRows: readonly Row[] = [['roleRef|subjects', 'permissions']]
+const roleRows: readonly Row[] = [['rules', 'permissions', 'rules']]
+const bindingRows = fields('@', 'permissions', ['roleRef', 'subjects'])
 
 const rowsByKind = new Map(
   Object.entries<readonly Row[]>({
-    Deployment: [replicas, ['spec.strategy', 'controller']],
+    Deployment: [replicas, ['spec.strategy', 'controller', 'strategy']],
     ReplicaSet: [replicas],
     ReplicationController: [replicas],
     StatefulSet: [
       replicas,
       updateStrategy,
-      ['spec.volumeClaimTemplates.*', 'claim'],
-      ['spec.volumeClaimTemplates|persistentVolumeClaimRetentionPolicy', 'claim'],
+      ['spec.volumeClaimTemplates.*', 'claim', 'volumeClaimTemplates'],
+      ...fields('spec.@', 'claim', [
+        'volumeClaimTemplates',
+        'persistentVolumeClaimRetentionPolicy',
+      ]),
     ],
     DaemonSet: [updateStrategy],
-    Job: [[`spec.${jobFields}`, 'controller']],
+    Job: fields('spec.@', 'controller', jobFields),
     CronJob: [
-      ['spec.schedule|suspend|concurrencyPolicy', 'controller'],
-      ['spec.successfulJobsHistoryLimit|failedJobsHistoryLimit', 'controller'],
-      [`spec.jobTemplate.spec.${jobFields}`, 'controller'],
+      ...fields('spec.@', 'controller', ['schedule', 'suspend', 'concurrencyPolicy']),
+      ...fields('spec.@', 'controller', ['successfulJobsHistoryLimit', 'failedJobsHistoryLimit']),
+      ...fields('spec.jobTemplate.spec.@', 'controller', jobFields),
     ],
     HorizontalPodAutoscaler: [
-      ['spec.minReplicas|maxReplicas|metrics', 'controller'],
+      ...fields('spec.@', 'controller', ['minReplicas', 'maxReplicas', 'metrics']),
       ['spec.targetCPUUtilizationPercentage', 'controller', 'metrics'],
     ],
-    PodDisruptionBudget: [['spec.minAvailable|maxUnavailable', 'controller']],
+    PodDisruptionBudget: fields('spec.@', 'controller', ['minAvailable', 'maxUnavailable']),
     Service: [
-      ['spec.selector|type|clusterIP|externalName', 'service'],
-      ['spec.ports.*.port|targetPort|nodePort', 'service'],
-      ['spec.ports', 'service'],
+      ...fields('spec.ports.*.@', 'service', ['port', 'targetPort', 'nodePort']),
+      ...fields('spec.@', 'service', ['selector', 'type', 'clusterIP', 'externalName', 'ports']),
     ],
     ConfigMap: dataRows,
     Secret: dataRows,
-    PersistentVolumeClaim: [['spec.resources|accessModes|storageClassName|volumeName', 'claim']],
-    PersistentVolume: [['spec.capacity|accessModes|persistentVolumeReclaimPolicy', 'claim']],
+    PersistentVolumeClaim: [
+      ...fields('spec.@', 'claim', ['resources', 'accessModes']),
+      ...fields('spec.@', 'claim', ['storageClassName', 'volumeName']),
+    ],
+    PersistentVolume: [
+      ...fields('spec.@', 'claim', ['capacity', 'accessModes']),
+      ['spec.persistentVolumeReclaimPolicy', 'claim', 'persistentVolumeReclaimPolicy'],
+    ],
     Ingress: [
-      ['spec.rules.*.http.paths.*', 'wires'],
+      ['spec.rules.*.http.paths.*', 'wires', 'paths'],
       ...routeRows,
-      ['spec.defaultBackend', 'wires'],
+      ['spec.defaultBackend', 'wires', 'defaultBackend'],
     ],
     HTTPRoute: routeRows,
     GRPCRoute: routeRows,
     NetworkPolicy: [
-      ['spec.ingress|egress.*', 'wires'],
-      ['spec.ingress|egress|podSelector|policyTypes', 'wires'],
+      ...fields('spec.@.*', 'wires', ['ingress', 'egress']),
+      ...fields('spec.@', 'wires', ['ingress', 'egress', 'podSelector', 'policyTypes']),
     ],
     Role: roleRows,
     ClusterRole: roleRows,
@@ -128,16 +152,17 @@ function itemOf(list: string, key: string | number, value: unknown): string {
   return String(list === 'rules' ? key : (name ?? key))
 }
 
-type Match = { readonly kind: Row[1]; readonly mark: Mark }
-
 /** `path` is relative to `root`. Undefined if no row matches. */
-function match(rows: readonly Row[], root: unknown, path: FieldPath): Match | undefined {
-  for (const [pattern, kind, ownPart] of rows) {
+function match<Kind extends keyof Parts>(
+  rows: readonly Row<Kind>[],
+  root: unknown,
+  path: FieldPath,
+): FieldPicture<Kind> | undefined {
+  for (const [pattern, kind, part] of rows) {
     const steps = pattern.split('.')
     const matches = (step: string, at: number) =>
       at < path.length && (step === '*' || step.split('|').includes(`${path[at]}`))
     if (!steps.every(matches)) continue
-    const part = ownPart ?? `${path[steps.findLastIndex((step) => step !== '*')]}`
     const items = steps.flatMap((step, at) => {
       if (step !== '*') return []
       return itemOf(`${path[at - 1]}`, path[at]!, path.slice(0, at + 1).reduce(childOf, root))
@@ -150,11 +175,18 @@ function match(rows: readonly Row[], root: unknown, path: FieldPath): Match | un
 /** A StatefulSet's mount can name a claim template, which has no entry in `volumes`. */
 function volumePicture(workload: KubeObject, spec: PodSpec, mark: Mark): FieldPicture | undefined {
   const volume: Volume | undefined = listOf(spec.volumes).find((one) => one?.name === mark.item)
-  const own = { ...mark, part: 'volume' }
+  const own = { ...mark, part: 'volume' } as const
   if (!volume) return workload.kind === 'StatefulSet' ? { kind: 'claim', mark: own } : undefined
   if (volume.persistentVolumeClaim ?? volume.ephemeral) return { kind: 'claim', mark: own }
   const hasKeys = listOf(volume.projected?.sources).some((one) => one?.configMap ?? one?.secret)
   return { kind: volume.configMap || volume.secret || hasKeys ? 'configuration' : 'pod', mark: own }
+}
+
+function withMark<Picture extends FieldPicture>(
+  picture: Picture,
+  more: Omit<Mark, 'part'>,
+): Picture {
+  return { ...picture, mark: { ...picture.mark, ...more } }
 }
 
 /** `path` is relative to a pod's spec. */
@@ -167,10 +199,11 @@ function podPicture(
   const isList = list === 'containers' || list === 'initContainers'
   const container = isList && typeof index === 'number' ? spec[list]?.[index] : undefined
   const found =
-    (container && match(containerRows, container, inContainer)) ?? match(podRows, spec, path)
+    (container && match<keyof Parts>(containerRows, container, inContainer)) ??
+    match<keyof Parts>(podRows, spec, path)
   if (!found) return undefined
-  const mark = container ? { ...found.mark, container: container.name } : found.mark
-  return found.kind === 'volume' ? volumePicture(workload, spec, mark) : { kind: found.kind, mark }
+  const picture = container ? withMark(found, { container: container.name }) : found
+  return picture.mark.part === 'volume' ? volumePicture(workload, spec, picture.mark) : picture
 }
 
 /** Returns the picture of a field, or of its nearest parent that has one. Undefined if none has. */
@@ -179,5 +212,5 @@ export function pictureOf(object: KubeObject, path: FieldPath): FieldPicture | u
   const specPath = [...(template?.path ?? []), 'spec']
   if (template?.spec && specPath.every((key, at) => key === path[at]))
     return podPicture(object, template.spec, path.slice(specPath.length))
-  return match(rowsByKind.get(typeOf(object)) ?? [], object, path) as FieldPicture | undefined
+  return match<keyof Parts>(rowsByKind.get(typeOf(object)) ?? [], object, path)
 }

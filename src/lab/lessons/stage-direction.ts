@@ -1,5 +1,6 @@
 // What the stage should show: the value of a lesson's `### Show`.
 import type { MachineState } from '../state'
+import type { CloseUpParts, Mark, WiresPart } from './mark'
 
 /** The components in the order of the stage and the menus. `runtime` is the container runtime. */
 export const componentIds = [
@@ -49,39 +50,24 @@ export type StageTarget =
   | { readonly type: 'kubectl' }
   | { readonly type: 'cloud' }
 
-/** The part of a picture that a line of a manifest controls. `explain/references/field-pictures.ts` has them all. */
-export interface Mark {
-  /** Usually the field's own name, such as `targetPort`. */
-  readonly part: string
-  /** Undefined unless the field is a container's. */
-  readonly container?: string
-  /** The name, key, port or index of an item of the field. Undefined for the whole field. */
-  readonly item?: string
-}
-
-export interface CloseUp {
-  readonly kind:
-    | 'pod'
-    | 'api-server'
-    | 'etcd'
-    | 'controller'
-    | 'scheduler'
-    | 'service'
-    | 'cloud'
-    | 'configuration'
-    | 'claim'
+interface CloseUpOfKind<Kind extends keyof CloseUpParts> {
+  readonly kind: Kind
   /** What the close-up is about. Undefined lets the close-up choose. */
   readonly objects?: ObjectsTarget
   /** The machine whose component is opened. Undefined lets the close-up choose. */
   readonly machine?: string
   /** A field of `objects`. Undefined if nothing is marked. */
-  readonly mark?: Mark
+  readonly mark?: Mark<CloseUpParts[Kind]>
 }
+
+export type CloseUp<Kind extends keyof CloseUpParts = keyof CloseUpParts> = {
+  [kind in Kind]: CloseUpOfKind<kind>
+}[Kind]
 
 /** A rule of an Ingress, a route or a NetworkPolicy, whose wires App marks. */
 export interface RuleMark {
   readonly objects: ObjectsTarget
-  readonly mark: Mark
+  readonly mark: Mark<WiresPart>
 }
 
 /** A line of a lesson's file, which the editor marks. */

@@ -13,16 +13,14 @@ import { select, showDetails } from '../session/view/ui-state'
 import { needsOfCloseUp } from './close-up-actions'
 
 /** A picture, and the object whose field it shows. */
-export interface Pictured extends FieldPicture {
-  readonly object: KubeObject
-}
+export type Pictured = FieldPicture & { readonly object: KubeObject }
 
 const targetOf = ({ kind, metadata }: KubeObject) => targetOfObject({ kind, ...metadata })
 
 /** Undefined unless the picture is a close-up. */
-export function closeUpOfPicture({ kind, mark, object }: Pictured): CloseUp | undefined {
-  if (kind === 'wires' || kind === 'permissions') return undefined
-  return { kind, objects: targetOf(object), mark }
+export function closeUpOfPicture({ object, ...picture }: Pictured): CloseUp | undefined {
+  if (picture.kind === 'wires' || picture.kind === 'permissions') return undefined
+  return { ...picture, objects: targetOf(object) }
 }
 
 /** Undefined unless the picture is a rule's wires. */

@@ -10,7 +10,7 @@ import { matchesLabels, selectorMatches } from '../../../api/machinery/selectors
 import type { KubeObject } from '../../../api/object'
 import { predictLabels, templateOf } from '../../../explain/references/pod-template'
 import { referencesOf } from '../../../explain/references/references'
-import type { Mark } from '../../../lab/lessons/stage-direction'
+import type { Mark } from '../../../lab/lessons/mark'
 import { INGRESS_NAMESPACE } from '../../../lab/spec/system-namespaces'
 import { groupBy } from '../../../std/group-by'
 import { selectorText } from '../objects/relations'

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '../../../api/object'
+import type { ControllerPart } from '../../../lab/lessons/mark'
 import type { LabState } from '../../../lab/state'
 import { controllerFigure } from './controller-figures'
 
@@ -8,19 +9,19 @@ const bounds = { rollingUpdate: { maxSurge: '25%', maxUnavailable: '25%' } }
 const template = (restartPolicy: string) => ({ spec: { restartPolicy } })
 const jobTemplate = { spec: { parallelism: 2, template: template('Never') } }
 
-it.each<[string, string, object, object, RegExp]>([
+it.each<[string, ControllerPart, object, object, RegExp]>([
   ['Deployment', 'strategy', { replicas: 10, strategy: bounds }, {}, /at most 13.*at least 8/],
   ['Deployment', 'strategy', { strategy: { type: 'Recreate' } }, {}, /all old pods end before/],
   [
     'DaemonSet',
-    'strategy',
+    'updateStrategy',
     { updateStrategy: { rollingUpdate: { maxUnavailable: '25%' } } },
     { desiredNumberScheduled: 10 },
     /at most 10.*at least 7/,
   ],
   [
     'StatefulSet',
-    'strategy',
+    'updateStrategy',
     { replicas: 3, ordinals: { start: 5 }, updateStrategy: { rollingUpdate: { partition: 2 } } },
     {},
     /down to web-7/,

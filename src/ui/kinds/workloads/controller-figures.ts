@@ -2,12 +2,13 @@
 import type { AutoscalerReport } from '../../../api/autoscaler-report'
 import type { DaemonSet, Deployment, StatefulSet } from '../../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler, MetricSpec } from '../../../api/generated/autoscaling-v2'
-import type { CronJob, Job } from '../../../api/generated/batch-v1'
+import type { Job } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { scaledValue } from '../../../api/machinery/int-or-string'
 import type { KubeObject } from '../../../api/object'
+import type { ControllerPart } from '../../../lab/lessons/mark'
 import type { LabState } from '../../../lab/state'
 import { formatCount } from '../../base/words'
 import { statusWithoutRelated } from '../built-in-kinds'
@@ -29,27 +30,45 @@ export interface FigureFacts {
   readonly report?: AutoscalerReport | undefined
 }
 
-const JOB_FIELDS = ['completions', 'parallelism', 'backoffLimit']
+type FigureOf = (object: KubeObject, facts: FigureFacts) => FieldFigure
 
-/** `field` is the part of a mark that `pictureOf` gives for the object. */
+const FIGURES: { readonly [part in ControllerPart]: FigureOf } = {
+  replicas: (object, facts) => replicasFigure(object as Deployment, facts),
+  strategy: (object, facts) => deploymentStrategy(object as Deployment, facts),
+  updateStrategy: (object, facts) =>
+    object.kind === 'StatefulSet'
+      ? statefulSetStrategy(object as StatefulSet, facts)
+      : daemonSetStrategy(object as DaemonSet, facts),
+  completions: ofField(jobFigure, 'completions'),
+  parallelism: ofField(jobFigure, 'parallelism'),
+  backoffLimit: ofField(jobFigure, 'backoffLimit'),
+  schedule: ofField(cronJobFigure, 'schedule'),
+  suspend: ofField(cronJobFigure, 'suspend'),
+  concurrencyPolicy: ofField(cronJobFigure, 'concurrencyPolicy'),
+  successfulJobsHistoryLimit: ofField(cronJobFigure, 'successfulJobsHistoryLimit'),
+  failedJobsHistoryLimit: ofField(cronJobFigure, 'failedJobsHistoryLimit'),
+  minReplicas: ofField(autoscalerFigure, 'minReplicas'),
+  maxReplicas: ofField(autoscalerFigure, 'maxReplicas'),
+  metrics: ofField(autoscalerFigure, 'metrics'),
+  minAvailable: (object) => budgetFigure(object as PodDisruptionBudget),
+  maxUnavailable: (object) => budgetFigure(object as PodDisruptionBudget),
+}
+
+/** Binds a function that draws several fields of a kind to one of them. */
+function ofField<T extends KubeObject, Field>(
+  figureOf: (object: T, field: Field, facts: FigureFacts) => FieldFigure,
+  field: NoInfer<Field>,
+): FigureOf {
+  return (object, facts) => figureOf(object as T, field, facts)
+}
+
+/** `part` is that of a mark that `pictureOf` gives for the object. */
 export function controllerFigure(
   object: KubeObject,
-  field: string,
+  part: ControllerPart,
   facts: FigureFacts,
 ): FieldFigure {
-  if (JOB_FIELDS.includes(field)) return jobFigure(object as Job | CronJob, field, facts)
-  switch (object.kind) {
-    case 'CronJob':
-      return cronJobFigure(object as CronJob, field, facts)
-    case 'HorizontalPodAutoscaler':
-      return autoscalerFigure(object as HorizontalPodAutoscaler, field, facts)
-    case 'PodDisruptionBudget':
-      return budgetFigure(object as PodDisruptionBudget)
-  }
-  if (field !== 'strategy') return replicasFigure(object as Deployment, facts)
-  if (object.kind === 'StatefulSet') return statefulSetStrategy(object as StatefulSet, facts)
-  if (object.kind === 'DaemonSet') return daemonSetStrategy(object as DaemonSet, facts)
-  return deploymentStrategy(object as Deployment, facts)
+  return FIGURES[part](object, facts)
 }
 
 function share(label: string, value: number, max: number): Meter {
@@ -172,7 +191,7 @@ function targetText({ resource, containerResource, pods, object, external }: Met
   return `${own?.name ?? custom?.metric.name} at ${target}`
 }
 
-const AUTOSCALER_RULES: { readonly [field: string]: string } = {
+const AUTOSCALER_RULES = {
   minReplicas: 'However low the metrics are, it scales down no further.',
   maxReplicas: 'However high the metrics are, it scales up no further.',
   metrics: 'It adds replicas above the target, and removes them below it.',
@@ -180,7 +199,7 @@ const AUTOSCALER_RULES: { readonly [field: string]: string } = {
 
 function autoscalerFigure(
   autoscaler: HorizontalPodAutoscaler,
-  field: string,
+  field: keyof typeof AUTOSCALER_RULES,
   { report, lab }: FigureFacts,
 ): FieldFigure {
   const { minReplicas: tick = 1, maxReplicas: max, metrics = [] } = autoscaler.spec

@@ -1,13 +1,13 @@
-import type { ComponentType } from 'react'
+import { type ComponentType, createElement, type ReactNode } from 'react'
 import type { CloseUp } from '../../../lab/lessons/stage-direction'
 import { lazyComponent } from '../../base/loading/lazy-component'
 
-export interface CloseUpProps {
-  readonly closeUp: CloseUp
+export interface CloseUpProps<Kind extends CloseUp['kind'] = CloseUp['kind']> {
+  readonly closeUp: CloseUp<Kind>
 }
 
 /** What each close-up draws inside the frame. Each loads when it is first opened. */
-export const closeUpBodies: { readonly [kind in CloseUp['kind']]: ComponentType<CloseUpProps> } = {
+const bodies: { readonly [kind in CloseUp['kind']]: ComponentType<CloseUpProps<kind>> } = {
   'api-server': lazyComponent(() => import('./api-server/api-server-close-up')),
   etcd: lazyComponent(() => import('./etcd/etcd-close-up')),
   controller: lazyComponent(() => import('./controller/controller-close-up')),
@@ -17,4 +17,8 @@ export const closeUpBodies: { readonly [kind in CloseUp['kind']]: ComponentType<
   configuration: lazyComponent(() => import('./configuration/configuration-close-up')),
   claim: lazyComponent(() => import('./claim/claim-close-up')),
   service: lazyComponent(() => import('./service/service-close-up')),
+}
+
+export function CloseUpBody<Kind extends CloseUp['kind']>(props: CloseUpProps<Kind>): ReactNode {
+  return createElement<CloseUpProps<Kind>>(bodies[props.closeUp.kind], props)
 }

@@ -38,7 +38,7 @@ import {
 } from '../../session/view/direction-state'
 import { editorLinkOf } from '../../session/work/editor-link'
 import { subjectId } from '../surface/surface-geometry'
-import { type CloseUpProps, closeUpBodies } from './bodies'
+import { CloseUpBody, type CloseUpProps } from './bodies'
 import { Cone, findCard } from './cone'
 import { FrameContext, type FrameLook } from './parts'
 
@@ -106,7 +106,6 @@ export function CloseUpFrame({ closeUp, place, isBehind, turn }: Props) {
     keepCloseUp(page, undefined)
   }
   const { title, Icon } = TITLES[kind]
-  const Body = closeUpBodies[kind]
   return (
     <div
       className="close-up-place"
@@ -172,7 +171,7 @@ export function CloseUpFrame({ closeUp, place, isBehind, turn }: Props) {
           <FrameContext value={context}>
             <ErrorBoundary what="The close-up">
               <Suspense>
-                <Body closeUp={closeUp} />
+                <CloseUpBody closeUp={closeUp} />
               </Suspense>
             </ErrorBoundary>
           </FrameContext>

@@ -2,7 +2,8 @@
 import { ArrowRight, ChevronDown } from 'lucide-react'
 import { type ComponentProps, createContext, type ReactNode, use, useLayoutEffect } from 'react'
 import { createPortal } from 'react-dom'
-import type { CloseUp, Mark } from '../../../lab/lessons/stage-direction'
+import type { Mark } from '../../../lab/lessons/mark'
+import type { CloseUp } from '../../../lab/lessons/stage-direction'
 import type { Tone } from '../../kinds/kind'
 import { ToneIcon } from '../../marks/tone-icon'
 import type { Subject } from '../../session/subject'
@@ -50,15 +51,15 @@ export function Heading({ title, hue, isOff, isScript, cards = [], children }: H
  * Returns the attribute that outlines a part, if the mark is one of `parts`. A mark without an item
  * covers all items, and one without a container all containers.
  */
-export function litBy(
-  mark: Mark | undefined,
-  parts: string | readonly string[],
+export function litBy<Part extends string>(
+  mark: Mark<Part> | undefined,
+  parts: NoInfer<Part | readonly Part[]>,
   { container, item }: Omit<Mark, 'part'> = {},
 ): { readonly 'data-lit'?: true } {
   const agrees = (marked?: string, own?: string) => !marked || own === undefined || marked === own
   const isLit =
     mark &&
-    [parts].flat().includes(mark.part) &&
+    [parts].flat().some((part) => part === mark.part) &&
     agrees(mark.container, container) &&
     agrees(mark.item, item)
   return isLit ? { 'data-lit': true } : {}

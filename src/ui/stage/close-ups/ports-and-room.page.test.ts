@@ -1,6 +1,7 @@
 // Opens the close-ups of the scheduler and of a Service with each of their marks.
 import { expect, it } from 'vitest'
-import type { Mark } from '../../../lab/lessons/stage-direction'
+import type { CloseUpParts, Mark } from '../../../lab/lessons/mark'
+import type { CloseUp } from '../../../lab/lessons/stage-direction'
 import { renderPage } from '../../../testing/page/page'
 import { setExercise } from '../../session/teaching/spoilers'
 import { openCloseUp } from '../../session/view/direction-state'
@@ -52,16 +53,21 @@ metadata: {name: peers}
 spec: {clusterIP: None, selector: {app: none}}
 `
 
-type Case = readonly [object: string, mark: Mark, lit: string, shown: string]
+type Case<Kind extends CloseUp['kind']> = readonly [
+  object: string,
+  mark: Mark<CloseUpParts[Kind]>,
+  lit: string,
+  shown: string,
+]
 
-const schedulerCases: readonly Case[] = [
+const schedulerCases: readonly Case<'scheduler'>[] = [
   ['deploy/web', { part: 'requests', container: 'web' }, 'cpu: 3', 'of 4 cpu free'],
   ['deploy/web', { part: 'nodeSelector' }, 'hostname=worker-1', 'needs the label'],
   ['deploy/web', { part: 'tolerations' }, 'gpu', 'no taint'],
   ['cronjob/yearly', { part: 'priorityClassName' }, 'missing', 'No pod'],
 ]
 
-const serviceCases: readonly Case[] = [
+const serviceCases: readonly Case<'service'>[] = [
   ['svc/web', { part: 'selector' }, 'app=web', 'Rules on each node'],
   ['svc/web', { part: 'type' }, 'ClusterIP', 'no address'],
   ['svc/web', { part: 'ports' }, '443 c', 'nginx listens on 80'],
@@ -77,9 +83,12 @@ it('outlines each field with its value, and hides the causes in an exercise', as
   const page = await renderPage({ spec: { masters: 1, workers: 2 } })
   await page.apply(manifest)
   await page.advance('20s')
-  const open = async (kind: 'scheduler' | 'service', [object, mark, lit, shown]: Case) => {
+  const open = async <Kind extends CloseUp['kind']>(
+    kind: Kind,
+    [object, mark, lit, shown]: Case<Kind>,
+  ) => {
     const [resource = '', name] = object.split('/')
-    openCloseUp(page.owner, { kind, objects: { type: 'objects', resource, name }, mark })
+    openCloseUp(page.owner, { kind, objects: { type: 'objects', resource, name }, mark } as CloseUp)
     await page.shows(() => {
       const text = page.within('close-up').select('[data-lit]').textContent!
       expect(text.toLowerCase()).toContain(mark.part.toLowerCase())

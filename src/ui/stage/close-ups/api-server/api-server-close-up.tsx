@@ -22,7 +22,7 @@ const STAGE_LABELS = mainStages.map((name) => name.replace(/[cz]ation/, '\u00ad$
 const at = (position: number) => ({ '--at': position }) as CSSProperties
 
 /** Shows the requests to all API servers, because the load balancer chooses one for each. */
-export default function ApiServerCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
+export default function ApiServerCloseUp({ closeUp }: { readonly closeUp: CloseUp<'api-server'> }) {
   const inspection = useInspection<ApiRequestsInspection>({ kind: 'apiRequests' })
   const requests = inspection?.requests ?? []
   const options = { since: useShownSince(), hidesComponents: spoilersStore.use(hidesMachineFaults) }

@@ -6,7 +6,7 @@ import { PERSISTENTVOLUMECLAIMS } from '../../../../api/resources'
 import { classNameOf } from '../../../../api/storage/claims'
 import type { StorageObjects } from '../../../../explain/storage/storage-objects'
 import type { PodInspection } from '../../../../lab/inspections/inspection'
-import type { Mark } from '../../../../lab/lessons/stage-direction'
+import type { ClaimPart, Mark } from '../../../../lab/lessons/mark'
 import { useBlindSpot } from '../../../kinds/cluster/visibility'
 import { shortPodName, withShortPodNames } from '../../../kinds/pod/names'
 import {
@@ -25,11 +25,11 @@ import { useSession } from '../../../session/owners/contexts'
 import { useValue } from '../../../session/sources/hooks'
 import { usePodView } from '../../pods/pod-hooks'
 import { Arrow, Box, litBy, Status } from '../parts'
-import type { Chain } from './claim-model'
+import { type Chain, partsAt } from './claim-model'
 
 interface Props {
   readonly chain: Chain
-  readonly mark: Mark | undefined
+  readonly mark: Mark<ClaimPart> | undefined
   readonly storage: StorageObjects
   readonly namespace: string
   /** Whether causes are hidden. */
@@ -115,7 +115,7 @@ function PodBox({ chain, mark, isRepeated }: Props) {
   const hue = usePodHue(pod)
   const word = usePodView(pod ? keyOf(pod) : '')?.view.word
   const nodes = [...new Set(pods.flatMap(({ spec }) => spec.nodeName ?? []))]
-  const lit = volumeName ? litBy(mark, 'volume', { item: volumeName }) : {}
+  const lit = volumeName ? litBy(mark, partsAt('pod'), { item: volumeName }) : {}
   const where = nodes.length > 2 ? `${nodes.length} nodes` : nodes.join(' and ')
   return (
     <Box data-hue={hue} tone={pod && 'hue'} look={pod ? undefined : 'absent'} {...lit}>
@@ -136,13 +136,11 @@ function PodBox({ chain, mark, isRepeated }: Props) {
   )
 }
 
-const CLAIM_FIELDS = ['resources', 'accessModes', 'storageClassName', 'volumeName']
-
 function ClaimBox({ chain, mark, storage, namespace, isHidden, isAboutVolume, isRepeated }: Props) {
   const { claim, claimName, set, volumeName, volume } = chain
   const blindSpot = useBlindSpot(PERSISTENTVOLUMECLAIMS, namespace)
-  const fromTemplate = set ? litBy(mark, 'volumeClaimTemplates', { item: volumeName }) : {}
-  const lit = { ...fromTemplate, ...(!isAboutVolume && litBy(mark, CLAIM_FIELDS)) }
+  const fromTemplate = set ? litBy(mark, partsAt('template'), { item: volumeName }) : {}
+  const lit = { ...fromTemplate, ...(!isAboutVolume && litBy(mark, partsAt('claim'))) }
   const part = 'data-lit' in lit && !isRepeated ? mark?.part : undefined
   const template = part === 'volumeClaimTemplates' && <Field name={part} value={volumeName} />
   if (!claim) {
@@ -180,7 +178,7 @@ function ClaimBox({ chain, mark, storage, namespace, isHidden, isAboutVolume, is
 type VolumeProps = Props & { readonly volume: PersistentVolume }
 
 function VolumeBox({ volume, chain, mark, isHidden, isAboutVolume, isRepeated }: VolumeProps) {
-  const lit = isAboutVolume ? litBy(mark, ['capacity', 'accessModes']) : {}
+  const lit = isAboutVolume ? litBy(mark, partsAt('volume')) : {}
   const part = 'data-lit' in lit ? mark?.part : undefined
   const size = volume.spec?.capacity?.storage
   const className = classNameOf(volume)

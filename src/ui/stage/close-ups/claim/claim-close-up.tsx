@@ -3,7 +3,8 @@ import { Trash2 } from 'lucide-react'
 import { useMemo } from 'react'
 import type { PersistentVolume } from '../../../../api/generated/core-v1'
 import type { KubeObject } from '../../../../api/object'
-import type { CloseUp, Mark } from '../../../../lab/lessons/stage-direction'
+import type { ClaimPart, Mark } from '../../../../lab/lessons/mark'
+import type { CloseUp } from '../../../../lab/lessons/stage-direction'
 import { useTargetPods } from '../../../kinds/cluster/target-pods'
 import { useTargetObjects } from '../../../kinds/cluster/targets'
 import { storageObjectsOf } from '../../../kinds/storage/storage-index'
@@ -17,16 +18,22 @@ import { useFitting } from '../fitting'
 import { LastKnown, Missing } from '../object-parts'
 import { Box, Heading, litBy } from '../parts'
 import { ChainRow } from './chain-row'
-import { type Chain, chainsOf, deletionsOf } from './claim-model'
+import { type Chain, chainsOf, deletionsOf, partsAt } from './claim-model'
 
 /** The chain from a pod through its claim and volume to the disk. */
-export default function ClaimCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
+export default function ClaimCloseUp({ closeUp }: { readonly closeUp: CloseUp<'claim'> }) {
   const object = useTargetObjects(closeUp.objects).at(-1)
   if (!object) return <Missing noun="object" target={closeUp.objects} />
   return <Diagram closeUp={closeUp} object={object} />
 }
 
-function Diagram({ closeUp, object }: { readonly closeUp: CloseUp; readonly object: KubeObject }) {
+function Diagram({
+  closeUp,
+  object,
+}: {
+  readonly closeUp: CloseUp<'claim'>
+  readonly object: KubeObject
+}) {
   const session = useSession()
   const { cluster, page } = session
   const { mark, objects } = closeUp
@@ -99,17 +106,18 @@ function Diagram({ closeUp, object }: { readonly closeUp: CloseUp; readonly obje
 
 interface DeletionsProps {
   readonly chains: readonly Chain[]
-  readonly mark: Mark | undefined
+  readonly mark: Mark<ClaimPart> | undefined
   readonly isHidden: boolean
 }
 
 function Deletions({ chains, mark, isHidden }: DeletionsProps) {
+  const isAboutDeletion = mark && partsAt('deletions').includes(mark.part)
   return (
     <ul className="cu-deletions" aria-label="What a deletion takes along">
       {deletionsOf(chains).map(({ subject, effect, rule }) => {
         const lit = litBy(mark, rule?.field ?? [])
         const isLit = 'data-lit' in lit
-        if (isHidden ? !isLit : !rule && mark?.part.endsWith('Policy')) return null
+        if (isHidden ? !isLit : !rule && isAboutDeletion) return null
         return (
           <li key={subject + effect} {...lit}>
             {isLit && (

@@ -12,10 +12,28 @@ import type { KubeObject } from '../../../../api/object'
 import { claimNameOf, storageAnnotations } from '../../../../api/storage/claims'
 import { templateOf } from '../../../../explain/references/pod-template'
 import { claimOfVolume, type StorageObjects } from '../../../../explain/storage/storage-objects'
-import type { Mark } from '../../../../lab/lessons/stage-direction'
+import type { ClaimPart, Mark } from '../../../../lab/lessons/mark'
 import { compareText } from '../../../../std/go-text'
 
 const ORDINALS_MAX = 50
+
+type Place = 'pod' | 'template' | 'claim' | 'volume' | 'deletions'
+
+/** Where the picture outlines each part. Of a claim and its volume, only the marked object counts. */
+const PLACES: { readonly [part in ClaimPart]: readonly Place[] } = {
+  volume: ['pod'],
+  volumeClaimTemplates: ['template'],
+  resources: ['claim'],
+  storageClassName: ['claim'],
+  volumeName: ['claim'],
+  accessModes: ['claim', 'volume'],
+  capacity: ['volume'],
+  persistentVolumeClaimRetentionPolicy: ['deletions'],
+  persistentVolumeReclaimPolicy: ['deletions'],
+}
+
+export const partsAt = (place: Place): readonly ClaimPart[] =>
+  (Object.keys(PLACES) as ClaimPart[]).filter((part) => PLACES[part].includes(place))
 
 export interface Chain {
   /** Undefined for a volume without a claim. */
@@ -143,7 +161,7 @@ export interface Deletion {
   readonly subject: string
   readonly effect: string
   /** The field that decides, and its value. Undefined if none does. */
-  readonly rule?: { readonly field: string; readonly value: string }
+  readonly rule?: { readonly field: ClaimPart; readonly value: string }
 }
 
 function reclaimEffect({ metadata, spec }: PersistentVolume, policy: string): string {
@@ -176,7 +194,7 @@ function deletionsOfChain({ pods, claim, set, volume, isEphemeral }: Chain): rea
   }
   if (volume) {
     const value = volume.spec?.persistentVolumeReclaimPolicy ?? 'Retain'
-    const rule = { field: 'persistentVolumeReclaimPolicy', value }
+    const rule = { field: 'persistentVolumeReclaimPolicy', value } as const
     deletions.push({ subject: 'the claim', effect: reclaimEffect(volume, value), rule })
   }
   return deletions

@@ -10,7 +10,8 @@ import { hasConfiguration } from '../../../../explain/references/configuration'
 import { templateOf } from '../../../../explain/references/pod-template'
 import { isListedSecret } from '../../../../lab/host/attachment'
 import type { ConfigurationInspection } from '../../../../lab/inspections/configuration'
-import type { CloseUp, Mark } from '../../../../lab/lessons/stage-direction'
+import type { ConfigurationPart, Mark } from '../../../../lab/lessons/mark'
+import type { CloseUp } from '../../../../lab/lessons/stage-direction'
 import { resolveResource } from '../../../../lab/lessons/stage-targets'
 import { useTargetPods } from '../../../kinds/cluster/target-pods'
 import { useTargetObjects } from '../../../kinds/cluster/targets'
@@ -34,7 +35,11 @@ const PODS_MAX = 50
 const LABELED_LINES_MAX = 4
 
 /** For each key of a ConfigMap or Secret, or each one that a workload uses: what the pods have. */
-export default function ConfigurationCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
+export default function ConfigurationCloseUp({
+  closeUp,
+}: {
+  readonly closeUp: CloseUp<'configuration'>
+}) {
   const target = closeUp.objects
   const object = useTargetObjects(target).at(-1)
   const kind = object?.kind ?? (target && resolveResource(target.resource, [])?.kind)
@@ -75,7 +80,7 @@ function useLookup(namespace: string): Lookup {
 }
 
 interface DiagramProps {
-  readonly closeUp: CloseUp
+  readonly closeUp: CloseUp<'configuration'>
   readonly source: Source | undefined
   readonly namespace: string
 }
@@ -154,9 +159,17 @@ function Diagram(props: DiagramProps) {
 
 interface NotesProps {
   readonly groups: readonly KeyGroup[]
-  readonly mark: Mark | undefined
+  readonly mark: Mark<ConfigurationPart> | undefined
   readonly isImmutable: boolean
   readonly isHidden: boolean
+}
+
+/** What each part outlines, for the note that it is missing. */
+const NOUNS: { readonly [part in Exclude<ConfigurationPart, 'immutable'>]: string } = {
+  env: 'variable',
+  envFrom: 'envFrom item',
+  volume: 'volume',
+  data: 'key',
 }
 
 /** The lines that are about no key: `immutable`, and why there is nothing to draw or to mark. */
@@ -176,7 +189,8 @@ function Notes({ groups, mark, isImmutable, isHidden }: NotesProps) {
       )}
       {mark && mark.part !== 'immutable' && !hasLit && (
         <Box className="cu-config-note" look="absent" data-lit>
-          The applied object has no <code>{`${mark.part} ${mark.item ?? 'entries'}`}</code>.
+          The applied object has no {NOUNS[mark.part]}
+          {mark.item && <code> {mark.item}</code>}.
         </Box>
       )}
     </>

@@ -10,7 +10,7 @@ import {
 } from '../../../../explain/references/config-holdings'
 import type { Origin, Source, Use } from '../../../../explain/references/config-uses'
 import type { ConfigurationInspection } from '../../../../lab/inspections/configuration'
-import type { Mark } from '../../../../lab/lessons/stage-direction'
+import type { ConfigurationPart, Mark } from '../../../../lab/lessons/mark'
 import { type Bytes, textOf } from '../../../../std/bytes'
 import { containerViews } from '../../../kinds/pod/container-view'
 import { workloadKeyOf } from '../../../kinds/workloads/hues'
@@ -42,7 +42,7 @@ export interface ConfigurationInput {
   readonly template?: PodSpec
   readonly pods: readonly { readonly pod: Pod; readonly inspection?: ConfigurationInspection }[]
   readonly lookup: Lookup
-  readonly mark?: Mark
+  readonly mark?: Mark<ConfigurationPart>
 }
 
 const originId = (origin: Origin) =>

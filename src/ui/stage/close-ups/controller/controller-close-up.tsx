@@ -77,7 +77,11 @@ function useShownObject({ objects }: CloseUp, choices: readonly KubeObject[]) {
   }, [objects, named, latest, choices])
 }
 
-export default function ControllerCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
+export default function ControllerCloseUp({
+  closeUp,
+}: {
+  readonly closeUp: CloseUp<'controller'>
+}) {
   const script = useScript(closeUp)
   const hidden = spoilersStore.use((state) => hidesMachineFaults(state) && hiddenReason(state))
   if (hidden) return <Empty>{hidden}</Empty>
@@ -85,7 +89,7 @@ export default function ControllerCloseUp({ closeUp }: { readonly closeUp: Close
   return script ? <ScriptCloseUp {...script} /> : <BuiltInControllers closeUp={closeUp} />
 }
 
-function BuiltInControllers({ closeUp }: { readonly closeUp: CloseUp }) {
+function BuiltInControllers({ closeUp }: { readonly closeUp: CloseUp<'controller'> }) {
   const session = useSession()
   const choices = useValue(choicesOf(session))
   const object = useShownObject(closeUp, choices)

@@ -1,7 +1,7 @@
 import type { AutoscalerReport } from '../../../../api/autoscaler-report'
 import type { Job } from '../../../../api/generated/batch-v1'
 import type { KubeObject } from '../../../../api/object'
-import type { Mark } from '../../../../lab/lessons/stage-direction'
+import type { ControllerPart, Mark } from '../../../../lab/lessons/mark'
 import { scaleTargetOf } from '../../../kinds/cluster/reconcilers'
 import { ownedDirectly } from '../../../kinds/cluster/related'
 import { podsOfObjects } from '../../../kinds/cluster/target-pods'
@@ -14,7 +14,7 @@ import { Figure } from '../figure'
 
 interface Props {
   readonly object: KubeObject
-  readonly mark: Mark
+  readonly mark: Mark<ControllerPart>
   readonly report: AutoscalerReport | undefined
 }
 

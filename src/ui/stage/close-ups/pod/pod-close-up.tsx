@@ -4,7 +4,8 @@ import { type CSSProperties, useMemo, useSyncExternalStore } from 'react'
 import type { Pod } from '../../../../api/generated/core-v1'
 import { type KubeObject, keyOf } from '../../../../api/object'
 import { longText } from '../../../../lab/diagnosis/text'
-import type { CloseUp, Mark } from '../../../../lab/lessons/stage-direction'
+import type { Mark, PodPart } from '../../../../lab/lessons/mark'
+import type { CloseUp } from '../../../../lab/lessons/stage-direction'
 import { statusWithoutRelated } from '../../../kinds/built-in-kinds'
 import { diagnosisOf, entryFor } from '../../../kinds/cluster/diagnosis'
 import { templatePod, useTargetPods } from '../../../kinds/cluster/target-pods'
@@ -37,7 +38,7 @@ import { hasMarkedPart, layOutPod, type PodModel, podModel } from './pod-model'
  * A pod from the inside: its address, its containers, and the volumes that they mount. With a mark,
  * the marked field gets the room.
  */
-export default function PodCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
+export default function PodCloseUp({ closeUp }: { readonly closeUp: CloseUp<'pod'> }) {
   const { objects, mark } = closeUp
   const pods = useTargetPods(objects)
   const workload = useTargetObjects(objects).findLast(({ kind }) => kind !== 'Pod')
@@ -56,7 +57,7 @@ export default function PodCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
 interface TemplateProps {
   readonly workload: KubeObject
   readonly pod: Pod
-  readonly mark: Mark | undefined
+  readonly mark: Mark<PodPart> | undefined
 }
 
 /** The template of a workload that has no pod, and the reason. */
@@ -93,7 +94,7 @@ function Template({ workload, pod, mark }: TemplateProps) {
 interface LivePodProps {
   readonly pod: Pod
   readonly view: PodView
-  readonly mark: Mark | undefined
+  readonly mark: Mark<PodPart> | undefined
   /** Undefined unless the close-up is about the pod's workload. */
   readonly template: Pod | undefined
 }

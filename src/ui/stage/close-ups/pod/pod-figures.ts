@@ -2,7 +2,7 @@
 import type { LifecycleHandler, Pod, Volume } from '../../../../api/generated/core-v1'
 import { containerShouldRestart } from '../../../../api/machinery/container-restart'
 import { controllerOf } from '../../../../api/object'
-import type { Mark } from '../../../../lab/lessons/stage-direction'
+import type { Mark, PodPart } from '../../../../lab/lessons/mark'
 import { formatCount } from '../../../base/words'
 import type { FieldFigure, Meter, Step } from '../../../kinds/field-figure'
 import { containerUse, usageText } from '../../../kinds/load/usage'
@@ -12,7 +12,7 @@ const RESULTS_MAX = 10
 const NOT_SET = 'not set'
 
 interface Request {
-  readonly mark: Mark
+  readonly mark: Mark<PodPart>
   /** Whether the page hides causes. */
   readonly isHidden: boolean
 }
@@ -33,7 +33,8 @@ export function markedContainer({ containers }: PodModel, mark: Mark): Container
   )
 }
 
-const FIGURES: { readonly [part: string]: (subject: Subject) => FieldFigure } = {
+const FIGURES: { readonly [part in PodPart]: (subject: Subject) => FieldFigure } = {
+  image: imageFigure,
   command: commandFigure,
   startupProbe: (subject) => probeFigure('startup', subject),
   livenessProbe: (subject) => probeFigure('liveness', subject),
@@ -46,7 +47,7 @@ const FIGURES: { readonly [part: string]: (subject: Subject) => FieldFigure } = 
 }
 
 export function podFigure(pod: Pod, model: PodModel, request: Request): FieldFigure {
-  const figureOf = FIGURES[request.mark.part] ?? imageFigure
+  const figureOf = FIGURES[request.mark.part]
   return figureOf({ ...request, pod, model, marked: markedContainer(model, request.mark) })
 }
 

@@ -5,7 +5,7 @@ import type {
   PodInspection,
   ProbeInspection,
 } from '../../../../lab/inspections/inspection'
-import type { Mark } from '../../../../lab/lessons/stage-direction'
+import type { Mark } from '../../../../lab/lessons/mark'
 import type { Result } from '../../../kinds/field-figure'
 import { type ContainerView, containerViews } from '../../../kinds/pod/container-view'
 

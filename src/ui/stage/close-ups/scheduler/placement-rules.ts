@@ -9,12 +9,12 @@ import type {
 import { isPodTerminal } from '../../../../api/machinery/pod-phase'
 import { selectorMatches } from '../../../../api/machinery/selectors'
 import { taintText, tolerates } from '../../../../api/machinery/toleration'
-import type { Mark } from '../../../../lab/lessons/stage-direction'
+import type { Mark, SchedulerPart } from '../../../../lab/lessons/mark'
 import { formatCount } from '../../../base/words'
 import { selectorText } from '../../../kinds/objects/relations'
 import { nodeTermText } from './node-rows'
 
-export interface Rule {
+interface Rule {
   /** The field's value, one entry for each of its terms. Empty if the pod doesn't have the field. */
   readonly values: readonly string[]
   readonly sentence: string
@@ -111,31 +111,20 @@ function spreadRule({ topologySpreadConstraints: constraints = [] }: PodSpec): R
   }
 }
 
-export function ruleOf({ spec }: Pod, mark: Mark): Rule {
-  switch (mark.part) {
-    case 'nodeSelector':
-      return {
-        values: Object.entries(spec.nodeSelector ?? {}).map((label) => label.join('=')),
-        sentence: 'A node needs every label that is listed.',
-      }
-    case 'affinity':
-      return affinityRule(spec)
-    case 'tolerations':
-      return tolerationsRule(spec)
-    case 'topologySpreadConstraints':
-      return spreadRule(spec)
-    case 'priorityClassName': {
-      const { priorityClassName: name, priority, preemptionPolicy } = spec
-      return {
-        values: name ? [priority === undefined ? name : `${name}, priority ${priority}`] : [],
-        sentence:
-          preemptionPolicy === 'Never'
-            ? 'It goes ahead of lower priorities in the queue, but preempts none.'
-            : 'If no node fits, it may preempt pods with a lower priority.',
-      }
-    }
-    default:
-      return requestsRule(spec, mark)
+function selectorRule({ nodeSelector = {} }: PodSpec): Rule {
+  return {
+    values: Object.entries(nodeSelector).map((label) => label.join('=')),
+    sentence: 'A node needs every label that is listed.',
+  }
+}
+
+function priorityRule({ priorityClassName: name, priority, preemptionPolicy }: PodSpec): Rule {
+  return {
+    values: name ? [priority === undefined ? name : `${name}, priority ${priority}`] : [],
+    sentence:
+      preemptionPolicy === 'Never'
+        ? 'It goes ahead of lower priorities in the queue, but preempts none.'
+        : 'If no node fits, it may preempt pods with a lower priority.',
   }
 }
 
@@ -174,32 +163,44 @@ function domainText(
   return key === 'kubernetes.io/hostname' ? count : `${labelText(node, key)}: ${count}`
 }
 
-/** Returns the labels, taints or pods of a node that the field `part` is compared with. */
-export function factsOn(node: Node, part: string, context: PlacementContext): readonly string[] {
+function selectorFacts(node: Node, { pod }: PlacementContext): readonly string[] {
+  return Object.keys(pod.spec.nodeSelector ?? {}).map((key) => labelText(node, key))
+}
+
+function affinityFacts(node: Node, context: PlacementContext): readonly string[] {
   const { spec } = context.pod
-  switch (part) {
-    case 'nodeSelector':
-      return Object.keys(spec.nodeSelector ?? {}).map((key) => labelText(node, key))
-    case 'affinity': {
-      const expressions = Object.values(nodeTermsOf(spec))
-        .flat()
-        .flatMap((term) => term.matchExpressions ?? [])
-      const labels = expressions.map(({ key }) => labelText(node, key))
-      const domains = podTermsOf(spec).map(([, term]) => domainText(node, term, context))
-      return [...new Set([...labels, ...domains])]
-    }
-    case 'tolerations': {
-      const taints = (node.spec?.taints ?? []).map((taint) => {
-        const isTolerated = spec.tolerations?.some((one) => tolerates(one, taint))
-        return shorten(`${taintText(taint)}${isTolerated ? ' tolerated' : ''}`)
-      })
-      return taints.length > 0 ? taints : ['no taint']
-    }
-    case 'topologySpreadConstraints':
-      return [
-        ...new Set(spec.topologySpreadConstraints?.map((one) => domainText(node, one, context))),
-      ]
-    default:
-      return []
-  }
+  const expressions = Object.values(nodeTermsOf(spec))
+    .flat()
+    .flatMap((term) => term.matchExpressions ?? [])
+  const labels = expressions.map(({ key }) => labelText(node, key))
+  const domains = podTermsOf(spec).map(([, term]) => domainText(node, term, context))
+  return [...new Set([...labels, ...domains])]
+}
+
+function taintFacts(node: Node, { pod }: PlacementContext): readonly string[] {
+  const taints = (node.spec?.taints ?? []).map((taint) => {
+    const isTolerated = pod.spec.tolerations?.some((one) => tolerates(one, taint))
+    return shorten(`${taintText(taint)}${isTolerated ? ' tolerated' : ''}`)
+  })
+  return taints.length > 0 ? taints : ['no taint']
+}
+
+function spreadFacts(node: Node, context: PlacementContext): readonly string[] {
+  const constraints = context.pod.spec.topologySpreadConstraints ?? []
+  return [...new Set(constraints.map((one) => domainText(node, one, context)))]
+}
+
+interface Placement {
+  ruleOf(spec: PodSpec, mark: Mark): Rule
+  /** Returns the labels, taints or pods of a node that the field is compared with. */
+  factsOn(node: Node, context: PlacementContext): readonly string[]
+}
+
+export const PLACEMENTS: { readonly [part in SchedulerPart]: Placement } = {
+  requests: { ruleOf: requestsRule, factsOn: () => [] },
+  nodeSelector: { ruleOf: selectorRule, factsOn: selectorFacts },
+  affinity: { ruleOf: affinityRule, factsOn: affinityFacts },
+  tolerations: { ruleOf: tolerationsRule, factsOn: taintFacts },
+  topologySpreadConstraints: { ruleOf: spreadRule, factsOn: spreadFacts },
+  priorityClassName: { ruleOf: priorityRule, factsOn: () => [] },
 }

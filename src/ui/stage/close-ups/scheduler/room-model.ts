@@ -4,7 +4,7 @@ import { requestsOf, roomOn, totalRequests } from '../../../../api/machinery/nod
 import { isPodTerminal } from '../../../../api/machinery/pod-phase'
 import { untoleratedTaints } from '../../../../api/machinery/toleration'
 import type { SchedulingDecision } from '../../../../lab/inspections/inspection'
-import type { Mark } from '../../../../lab/lessons/stage-direction'
+import type { Mark } from '../../../../lab/lessons/mark'
 import { compareNaturally } from '../../../../std/natural-order'
 import { formatCount } from '../../../base/words'
 import { byAge } from '../../../kinds/objects/by-age'

@@ -5,7 +5,7 @@ import { requestsOf, totalRequests } from '../../../../api/machinery/node-room'
 import { isPodTerminal } from '../../../../api/machinery/pod-phase'
 import { NODES, PODS } from '../../../../api/resources'
 import type { PodInspection } from '../../../../lab/inspections/inspection'
-import type { Mark } from '../../../../lab/lessons/stage-direction'
+import type { Mark, SchedulerPart } from '../../../../lab/lessons/mark'
 import { viewsOf } from '../../../kinds/cluster/views'
 import { useBlindSpot } from '../../../kinds/cluster/visibility'
 import { shortMachineName } from '../../../kinds/machine/names'
@@ -17,7 +17,7 @@ import { useSession } from '../../../session/owners/contexts'
 import { useAll, useValue } from '../../../session/sources/hooks'
 import { Box, litBy, Status } from '../parts'
 import { outcomeOf, undecidedText } from './node-rows'
-import { factsOn, ruleOf } from './placement-rules'
+import { PLACEMENTS } from './placement-rules'
 import { type RoomRow, roomRowsOf } from './room-model'
 
 interface Props {
@@ -25,7 +25,7 @@ interface Props {
   readonly pod: Pod
   /** With `pods`, the rows list the pods instead of drawing their requests. */
   readonly resource: string
-  readonly mark: Mark | undefined
+  readonly mark: Mark<SchedulerPart> | undefined
   /** Undefined if the scheduler's decision is unknown or hidden. */
   readonly inspection: PodInspection | undefined
   readonly isActive: boolean
@@ -60,8 +60,8 @@ export function Room(props: Props) {
   const amountMax = Math.min(Math.max(largest, requested), 3 * largest)
   const scale = { resource, amountMax, showsPriority: mark?.part === 'priorityClassName' }
   const factsOf = ({ node }: RoomRow) =>
-    mark && explains ? factsOn(node, mark.part, { pod, nodes, podsByNode }) : []
-  const rule = mark && ruleOf(pod, mark)
+    mark && explains ? PLACEMENTS[mark.part].factsOn(node, { pod, nodes, podsByNode }) : []
+  const rule = mark && PLACEMENTS[mark.part].ruleOf(pod.spec, mark)
   return (
     <div className="room" data-resource={resource}>
       {rule && (

@@ -48,7 +48,7 @@ const VIEW_NAMES: { readonly [view: string]: string } = {
   scores: 'Scores',
 }
 
-export default function SchedulerCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
+export default function SchedulerCloseUp({ closeUp }: { readonly closeUp: CloseUp<'scheduler'> }) {
   // Another mark starts with its own view.
   return <Scheduler key={JSON.stringify(closeUp.mark)} closeUp={closeUp} />
 }
@@ -68,7 +68,7 @@ function useLastScheduled(pods: readonly Pod[]) {
   return { pod: candidates[last], inspection: inspections?.[last] }
 }
 
-function Scheduler({ closeUp }: { readonly closeUp: CloseUp }) {
+function Scheduler({ closeUp }: { readonly closeUp: CloseUp<'scheduler'> }) {
   const { cluster, lab } = useSession()
   const { objects, mark } = closeUp
   const all = useAll(cluster.pods)

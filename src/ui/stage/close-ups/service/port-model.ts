@@ -11,7 +11,7 @@ import type { KubeObject } from '../../../../api/object'
 import { predictLabels, templateOf } from '../../../../explain/references/pod-template'
 import { shortImage } from '../../../../lab/explanations/pod-names'
 import type { PodInspection } from '../../../../lab/inspections/inspection'
-import type { Mark } from '../../../../lab/lessons/stage-direction'
+import type { Mark } from '../../../../lab/lessons/mark'
 
 /** Formats a port like the item of a mark: `80`, `53/UDP`. */
 export const portText = (port: number | string, protocol = 'TCP'): string =>

@@ -7,7 +7,7 @@ import { targetPortOf } from '../../../../api/machinery/target-port'
 import { keyOf } from '../../../../api/object'
 import { ENDPOINTSLICES, SERVICES } from '../../../../api/resources'
 import { balancerAddresses } from '../../../../lab/entrances/addresses'
-import type { Mark } from '../../../../lab/lessons/stage-direction'
+import type { Mark, ServicePart } from '../../../../lab/lessons/mark'
 import { viewsOf } from '../../../kinds/cluster/views'
 import { useBlindSpot } from '../../../kinds/cluster/visibility'
 import { podIp } from '../../../kinds/pod/phase'
@@ -23,7 +23,7 @@ import { podRows } from './service-model'
 
 interface ServiceProps {
   readonly service: Service
-  readonly mark: Mark | undefined
+  readonly mark: Mark<ServicePart> | undefined
 }
 
 /** `port` is undefined for a Service without ports. */
@@ -289,10 +289,14 @@ export function DeclaredPorts({
 export function Alias({ service, mark }: ServiceProps) {
   const { type, externalName, ports = [] } = service.spec
   const port = ports.find((one) => itemOf(one) === mark?.item)
-  const ignored: { readonly [part: string]: unknown } = {
+  const ignored: { readonly [part in Exclude<ServicePart, 'type' | 'externalName'>]: unknown } = {
     selector: selectorTerms(service).join(', '),
     ports: ports.map(itemOf).join(', '),
-    ...port,
+    clusterIP: undefined,
+    port: port?.port,
+    targetPort: port?.targetPort,
+    nodePort: port?.nodePort,
+    containerPort: undefined,
   }
   return (
     <div className="cu-alias">

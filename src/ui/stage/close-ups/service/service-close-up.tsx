@@ -4,7 +4,8 @@ import type { Pod, Service } from '../../../../api/generated/core-v1'
 import { selectorTerms } from '../../../../api/machinery/service-selector'
 import { keyOf } from '../../../../api/object'
 import { ENDPOINTSLICES } from '../../../../api/resources'
-import type { CloseUp, Mark } from '../../../../lab/lessons/stage-direction'
+import type { Mark, ServicePart } from '../../../../lab/lessons/mark'
+import type { CloseUp } from '../../../../lab/lessons/stage-direction'
 import { useTargetPods } from '../../../kinds/cluster/target-pods'
 import { useTargetObjects } from '../../../kinds/cluster/targets'
 import { viewsOf } from '../../../kinds/cluster/views'
@@ -36,11 +37,24 @@ const LABEL_TONES = { all: 'hue', near: 'red', none: 'grey' }
 
 const VIEW_NAMES = { ports: 'Ports', selector: 'Selector' }
 
+/** The view that outlines each part. */
+const VIEWS: { readonly [part in ServicePart]: keyof typeof VIEW_NAMES } = {
+  selector: 'selector',
+  type: 'ports',
+  clusterIP: 'ports',
+  externalName: 'ports',
+  ports: 'ports',
+  port: 'ports',
+  targetPort: 'ports',
+  nodePort: 'ports',
+  containerPort: 'ports',
+}
+
 /**
  * A Service from the inside: the path of its ports, or how its selector picks pods, which become
  * endpoints and then rules. For a `containerPort`, the close-up's object is a workload.
  */
-export default function ServiceCloseUp({ closeUp }: { readonly closeUp: CloseUp }) {
+export default function ServiceCloseUp({ closeUp }: { readonly closeUp: CloseUp<'service'> }) {
   const { objects, mark } = closeUp
   const object = useTargetObjects(objects).at(-1)
   const pods = useTargetPods(objects)
@@ -62,12 +76,12 @@ export default function ServiceCloseUp({ closeUp }: { readonly closeUp: CloseUp 
 
 interface DiagramProps {
   readonly service: Service
-  readonly mark: Mark | undefined
+  readonly mark: Mark<ServicePart> | undefined
   readonly declared: Declared | undefined
 }
 
 function ServiceDiagram({ service, mark, declared }: DiagramProps) {
-  const [view, setView] = useState(mark && mark.part !== 'selector' ? 'ports' : 'selector')
+  const [view, setView] = useState<string>(mark ? VIEWS[mark.part] : 'selector')
   const session = useSession()
   const key = keyOf(service)
   const { type, clusterIP, ports = [] } = service.spec ?? {}
@@ -124,7 +138,7 @@ function PodColumn({
   showsMisses,
 }: {
   readonly service: Service
-  readonly mark: Mark | undefined
+  readonly mark: Mark<ServicePart> | undefined
   readonly showsMisses: boolean
 }) {
   const session = useSession()
