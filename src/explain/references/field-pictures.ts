@@ -103,6 +103,7 @@ const rowsByKind = new Map(
     PodDisruptionBudget: fields('spec.@', 'controller', ['minAvailable', 'maxUnavailable']),
     Service: [
       ...fields('spec.ports.*.@', 'service', ['port', 'targetPort', 'nodePort']),
+      ['spec.ports.*', 'service', 'ports'],
       ...fields('spec.@', 'service', ['selector', 'type', 'clusterIP', 'externalName', 'ports']),
     ],
     ConfigMap: dataRows,
@@ -203,7 +204,13 @@ function podPicture(
     match<keyof Parts>(podRows, spec, path)
   if (!found) return undefined
   const picture = container ? withMark(found, { container: container.name }) : found
-  return picture.mark.part === 'volume' ? volumePicture(workload, spec, picture.mark) : picture
+  if (picture.mark.part !== 'volume') return picture
+  const mountPath = fieldOf(
+    inContainer.slice(0, 2).reduce<unknown>(childOf, container),
+    'mountPath',
+  )
+  const mount = typeof mountPath === 'string' && { mountPath: mountPath.replace(/\/+$/, '') }
+  return volumePicture(workload, spec, { ...picture.mark, ...mount })
 }
 
 /** Returns the picture of a field, or of its nearest parent that has one. Undefined if none has. */

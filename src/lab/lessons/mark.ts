@@ -92,4 +92,6 @@ export interface Mark<Part extends string = string> {
   readonly container?: string
   /** The name, key, port or index of an item of the field. Undefined for the whole field. */
   readonly item?: string
+  /** Tells a container's mounts of one volume apart. It has no slash at its end. */
+  readonly mountPath?: string
 }

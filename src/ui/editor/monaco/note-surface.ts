@@ -91,6 +91,11 @@ export function createNoteSurface(editor: Editor): NoteSurface {
       editor.setScrollPosition({ scrollTop: 0, scrollLeft: 0 })
     },
     unfold,
+    topLine: () => editor.getVisibleRanges()[0]?.startLineNumber ?? 1,
+    onScroll(listener) {
+      const scrolls = editor.onDidScrollChange(listener)
+      return () => scrolls.dispose()
+    },
     onPoint(listener) {
       const moves = editor.onMouseMove(({ target }) => listener(target.position?.lineNumber ?? 0))
       const leaves = editor.onMouseLeave(() => listener(0))

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { parseManifest } from '../../commands/manifest/parse-manifest'
 import { readDrafts } from '../drafts/read-drafts'
-import { isEdited, signsOf } from './line-signs'
+import { firstDrawn, isEdited, SIGNS_MAX, signsOf } from './line-signs'
 
 function draftsOf(text: string) {
   const parsed = parseManifest(text)
@@ -99,6 +99,101 @@ kind: Service
 metadata: { name: a }
 spec:
   selector: { app: a }`))
+
+/** Returns a list's items with each key first: as blocks, and then each on one line. */
+function spellingsOf(items: readonly (readonly string[])[]): readonly (readonly string[])[] {
+  const orders = items[0]!.map((_, at) =>
+    items.map((all) => [...all.slice(at), ...all.slice(0, at)]),
+  )
+  return [
+    ...orders.map((order) => order.map((fields) => `- ${fields.join('\n  ')}`)),
+    ...orders.map((order) => order.map((fields) => `- { ${fields.join(', ')} }`)),
+  ]
+}
+
+const serviceHead = 'kind: Service\nspec:\n  ports:'
+const podHead = (list: string) => `kind: Pod
+spec:
+  volumes: [{ name: files, configMap: { name: files } }]
+  containers:
+  - name: web
+    ${list}:`
+
+it.each<[string, string, (n: number) => readonly string[], (n: number) => object]>([
+  [
+    "a Service's ports",
+    serviceHead,
+    (n) => [`name: p${n}`, 'protocol: UDP', `port: 8${n}`, 'targetPort: 90', 'appProtocol: dns'],
+    (n) => ({ item: `8${n}/UDP` }),
+  ],
+  [
+    "a container's ports",
+    podHead('ports'),
+    (n) => [`name: p${n}`, 'protocol: TCP', `containerPort: 8${n}`],
+    (n) => ({ item: `8${n}` }),
+  ],
+  ['variables', podHead('env'), (n) => [`name: V${n}`, 'value: a'], (n) => ({ item: `V${n}` })],
+  [
+    'envFrom',
+    podHead('envFrom'),
+    (n) => [`prefix: P${n}`, 'configMapRef: { name: files }'],
+    (n) => ({ item: `${n}` }),
+  ],
+  [
+    'mounts',
+    podHead('volumeMounts'),
+    (n) => ['name: files', `mountPath: /etc/${n}`, `subPath: key${n}`],
+    (n) => ({ item: 'files', mountPath: `/etc/${n}` }),
+  ],
+])('gives each item of %s its own picture, in any spelling', async (_, head, fieldsOf, markOf) => {
+  const start = `apiVersion: v1\nmetadata: { name: a }\n${head}`
+  for (const items of spellingsOf([fieldsOf(0), fieldsOf(1)])) {
+    const text = `${start}\n${items.join('\n').replace(/^/gm, '    ')}`
+    const signs = (await draftsOf(text))
+      .flatMap(signsOf)
+      .filter(({ line }) => line > start.split('\n').length)
+    const expected = items.flatMap((item, n) => item.split('\n').map(() => markOf(n)))
+    expect(
+      signs.map(({ picture }) => picture.mark),
+      text,
+    ).toMatchObject(expected)
+  }
+})
+
+it('calls a line by its field, or by the name of its item', async () => {
+  const drafts = await draftsOf(`apiVersion: v1
+kind: Service
+metadata: { name: a }
+spec:
+  selector:
+    name: a
+  ports:
+    - name: http
+      port: 80
+    - { protocol: UDP, name: dns, port: 53 }
+    - { protocol: TCP, port: 53 }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: a }
+subjects:
+  - name: ada`)
+  expect(
+    drafts
+      .flatMap(signsOf)
+      .map(({ subject }) => subject)
+      .join(' '),
+  ).toBe('selector selector ports http port dns protocol subjects ada')
+})
+
+it('draws the signs in view, wherever a long text is scrolled to', () => {
+  const signs = Array.from({ length: 4321 }, (_, at) => ({ line: at + 1 }))
+  for (let top = 1; top < signs.length; top += 7) {
+    const first = firstDrawn(signs, top)
+    expect(first).toBeLessThan(top)
+    expect(first + SIGNS_MAX).toBeGreaterThanOrEqual(Math.min(top + 500, signs.length))
+  }
+})
 
 it('finds the fields that differ from the applied manifest', async () => {
   const text = (replicas: number) =>

@@ -1,7 +1,14 @@
 // The signs in the editor's margin, which open the picture of their line.
 import './signs.css'
 import { ScanSearch } from 'lucide-react'
-import { type KeyboardEvent, memo, useEffect, useLayoutEffect, useMemo } from 'react'
+import {
+  type KeyboardEvent,
+  memo,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useSyncExternalStore,
+} from 'react'
 import { createPortal } from 'react-dom'
 import {
   canShowPicture,
@@ -17,11 +24,8 @@ import { directionStore } from '../../session/view/direction-state'
 import { notify } from '../../session/view/ui-state'
 import { type Draft, editorLinkOf } from '../../session/work/editor-link'
 import type { NoteSurface } from '../text/text-editor'
-import { isEdited, type LineSign, signsOf } from './line-signs'
+import { firstDrawn, isEdited, type LineSign, SIGNS_MAX, signsOf } from './line-signs'
 import { liveObjectsOf } from './use-line-notes'
-
-/** A longer text has signs only on its first lines, because each is an element that scrolls. */
-const SIGNS_MAX = 2000
 
 interface Props {
   readonly surface: NoteSurface
@@ -40,14 +44,15 @@ export const SignList = memo(function SignList({ surface, text, drafts }: Props)
     () =>
       byDraft
         .flatMap(([{ object }, own]) => (objects.has(idOf(object)) ? own : []))
-        .filter(({ picture }) => canShowPicture(session, picture))
-        .slice(0, SIGNS_MAX),
+        .filter(({ picture }) => canShowPicture(session, picture)),
     [session, byDraft, objects],
   )
   const lit = useMemo(
     () => new Set(signs.filter(({ picture }) => isPictureShown(shown, picture))),
     [signs, shown],
   )
+  const first = useSyncExternalStore(surface.onScroll, () => firstDrawn(signs, surface.topLine()))
+  const drawn = signs.slice(first, first + SIGNS_MAX)
   useLayoutEffect(() => surface.anchor(text))
   useCursorKey(signs)
   useEffect(() => {
@@ -60,7 +65,9 @@ export const SignList = memo(function SignList({ surface, text, drafts }: Props)
     editedCloseUps.set(edited.flatMap(({ picture }) => closeUpOfPicture(picture) ?? []))
     return () => editedCloseUps.set([])
   }, [session, byDraft, objects, lit])
-  const entry = [...lit, ...signs].find(({ isContinued }) => !isContinued)
+  const entry = [...drawn.filter((sign) => lit.has(sign)), ...drawn].find(
+    ({ isContinued }) => !isContinued,
+  )
   if (!entry) return null
   return createPortal(
     <div
@@ -70,7 +77,7 @@ export const SignList = memo(function SignList({ surface, text, drafts }: Props)
       aria-label="Pictures of lines. Use the arrow keys."
       onKeyDown={moveFocus}
     >
-      {signs.map((sign) => (
+      {drawn.map((sign) => (
         <Sign key={sign.line} sign={sign} isEntry={sign === entry} isLit={lit.has(sign)} />
       ))}
     </div>,
@@ -109,10 +116,8 @@ interface SignProps {
 }
 
 /** A continued sign is only a target for the pointer, because the one above it has the same picture. */
-function Sign({ sign: { line, path, picture, isContinued }, isEntry, isLit }: SignProps) {
+function Sign({ sign: { line, subject, picture, isContinued }, isEntry, isLit }: SignProps) {
   const session = useSession()
-  const field = path.findLast((key) => typeof key === 'string')
-  const subject = field === 'name' ? (picture.mark.item ?? picture.mark.container) : field
   const label = `Show what ${subject} does`
   return (
     <div className="sign-row" data-line={line} data-lit={isLit || undefined}>

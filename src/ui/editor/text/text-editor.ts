@@ -43,6 +43,10 @@ export interface NoteSurface {
   unfold(lines: LineSpan): void
   /** Reports the line under the pointer, or 0. Returns the function that stops this. */
   onPoint(listener: (line: number) => void): () => void
+  /** Returns the first line in view. */
+  topLine(): number
+  /** Returns the function that stops the calls. */
+  onScroll(listener: () => void): () => void
 }
 
 /** The plain editor's state, with which Monaco continues. */

@@ -49,19 +49,20 @@ export function Heading({ title, hue, isOff, isScript, cards = [], children }: H
 
 /**
  * Returns the attribute that outlines a part, if the mark is one of `parts`. A mark without an item
- * covers all items, and one without a container all containers.
+ * covers all items, and likewise for containers and mounts.
  */
 export function litBy<Part extends string>(
   mark: Mark<Part> | undefined,
   parts: NoInfer<Part | readonly Part[]>,
-  { container, item }: Omit<Mark, 'part'> = {},
+  { container, item, mountPath }: Omit<Mark, 'part'> = {},
 ): { readonly 'data-lit'?: true } {
   const agrees = (marked?: string, own?: string) => !marked || own === undefined || marked === own
   const isLit =
     mark &&
     [parts].flat().some((part) => part === mark.part) &&
     agrees(mark.container, container) &&
-    agrees(mark.item, item)
+    agrees(mark.item, item) &&
+    agrees(mark.mountPath, mountPath)
   return isLit ? { 'data-lit': true } : {}
 }
 

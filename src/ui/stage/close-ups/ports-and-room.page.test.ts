@@ -71,6 +71,7 @@ const serviceCases: readonly Case<'service'>[] = [
   ['svc/web', { part: 'selector' }, 'app=web', 'Rules on each node'],
   ['svc/web', { part: 'type' }, 'ClusterIP', 'no address'],
   ['svc/web', { part: 'ports' }, '443 c', 'nginx listens on 80'],
+  ['svc/web', { part: 'ports', item: '443' }, '443 c', 'declares no port named https'],
   ['svc/web', { part: 'port', item: '80/UDP' }, '80/UDP', 'refused: nginx listens on 80'],
   ['svc/web', { part: 'targetPort', item: '443' }, 'https', 'declares no port named https'],
   ['svc/peers', { part: 'clusterIP' }, 'None', 'NXDOMAIN'],

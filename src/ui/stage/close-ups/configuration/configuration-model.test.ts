@@ -59,3 +59,17 @@ it('shortens a long value around its first difference', () => {
   expect(excerpt(fileOf(80), fileOf(90))).toBe('…  listen 80;↵  root /srv…')
   expect(excerpt(fileOf(80), undefined)).toBe("# The proxy's settings↵s…")
 })
+
+it('marks only one of two mounts of a volume', () => {
+  const volumeMounts = ['color', 'size'].map((subPath) => {
+    return { name: 'files', subPath, mountPath: `/etc/${subPath}` }
+  })
+  const volumes = [{ name: 'files', configMap: { name: 'style' } }]
+  const groups = configurationModel({
+    template: { ...specOf({ volumeMounts }), volumes },
+    pods: [],
+    lookup: () => style,
+    mark: { part: 'volume', item: 'files', mountPath: '/etc/size' },
+  })
+  expect(groups.filter(({ isLit }) => isLit).map(({ value }) => value)).toEqual(['S'])
+})
