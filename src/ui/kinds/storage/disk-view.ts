@@ -159,10 +159,15 @@ function expansionView(
     const sentence = `It can't be expanded to ${size}. ${error.message ?? ''}`
     return { tone: 'amber', brief: "Can't expand", sentence }
   }
-  const isOnNode = trueCondition(claim, 'FileSystemResizePending') !== undefined
-  if (!isOnNode && !trueCondition(claim, 'Resizing')) return undefined
-  const step = isOnNode
-    ? `The kubelet grows the file system to ${size}, while a pod has it mounted.`
-    : `The CSI resizer grows the disk to ${size}.`
+  const step = expansionStep(claim)
+  if (!step) return undefined
   return { tone: 'blue', brief: `Expanding to ${size}`, next: [step, ...view.next] }
+}
+
+/** Returns what an expansion waits for. Undefined unless one is in progress. */
+export function expansionStep(claim: PersistentVolumeClaim): string | undefined {
+  const size = claim.spec.resources?.requests?.storage
+  if (trueCondition(claim, 'FileSystemResizePending'))
+    return `The kubelet grows the file system to ${size}, while a pod has it mounted.`
+  return trueCondition(claim, 'Resizing') && `The CSI resizer grows the disk to ${size}.`
 }

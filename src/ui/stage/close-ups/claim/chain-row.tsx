@@ -13,6 +13,7 @@ import {
   claimPhaseView,
   claimView,
   type DiskView,
+  expansionStep,
   unclaimedVolumeView,
 } from '../../../kinds/storage/disk-view'
 import { volumeWaitsOf } from '../../../kinds/storage/disks'
@@ -25,7 +26,7 @@ import { useSession } from '../../../session/owners/contexts'
 import { useValue } from '../../../session/sources/hooks'
 import { usePodView } from '../../pods/pod-hooks'
 import { Arrow, Box, litBy, Status } from '../parts'
-import { type Chain, partsAt } from './claim-model'
+import { type Chain, partsAt, smallerCapacityOf } from './claim-model'
 
 interface Props {
   readonly chain: Chain
@@ -48,7 +49,8 @@ export function ChainRow(props: Props) {
   const view = claim && (canExplain ? claimView(claim, storage) : claimPhaseView(claim))
   const waits = useValue(volumeWaitsOf(session))
   const wait = pods.map((pod) => waits[keyOf(pod)]).find((one) => one?.isBlocked)
-  const trouble = wait?.sentence ?? (view?.tone === 'amber' ? view.sentence : undefined)
+  const trouble =
+    wait?.sentence ?? (view?.tone === 'amber' ? view.sentence : claim && expansionStep(claim))
   return (
     <div className="cu-chain" data-testid="claim-chain">
       <PodBox {...props} />
@@ -154,6 +156,7 @@ function ClaimBox({ chain, mark, storage, namespace, isHidden, isAboutVolume, is
   }
   const { resources, accessModes = [], volumeName: named } = claim.spec
   const size = resources?.requests?.storage
+  const capacity = smallerCapacityOf(claim)
   const { tone, brief } = claimPhaseView(claim)
   return (
     <Box {...lit}>
@@ -171,6 +174,7 @@ function ClaimBox({ chain, mark, storage, namespace, isHidden, isAboutVolume, is
           asks for {size} · {accessModes.join(', ')}
         </small>
       )}
+      {capacity && <Status tone="amber">still has {capacity}</Status>}
     </Box>
   )
 }
