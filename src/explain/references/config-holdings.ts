@@ -7,6 +7,7 @@ import type {
 } from '../../lab/inspections/configuration'
 import { decodeBase64 } from '../../std/base64'
 import { type Bytes, bytesOf, textOf } from '../../std/bytes'
+import { groupBy } from '../../std/group-by'
 import { type Origin, type Source, type Use, usesOf } from './config-uses'
 
 /** `unknown` if the page may not read the object's values. */
@@ -46,26 +47,29 @@ export interface Holding {
   readonly refreshAt?: number
 }
 
-/** Returns the values that a way can read. A variable can't read `binaryData`. */
-export function valuesOf(
-  { kind }: Source,
-  object: Stored | undefined,
-  way: Use['way'] = 'folder',
-): ReadonlyMap<string, Bytes> {
-  if (typeof object !== 'object') return new Map()
-  const { data = {}, binaryData = {} } = object as ConfigMap
-  const decode = (values: typeof data, toBytes: (text: string) => Bytes) =>
-    Object.entries(values).map(([key, text]) => [key, toBytes(text)] as const)
-  if (kind === 'Secret') return new Map(decode(data, decodeBase64))
-  const binary = way === 'variable' ? [] : decode(binaryData, decodeBase64)
-  return new Map([...decode(data, bytesOf), ...binary])
+const own = <T>(values: { readonly [key: string]: T }, key: string): T | undefined =>
+  Object.hasOwn(values, key) ? values[key] : undefined
+
+/** Returns the fields that a way can read. A variable can't read `binaryData`. */
+function readableIn(object: Stored | undefined, way: Use['way'] | undefined) {
+  const { data = {}, binaryData = {} } = typeof object === 'object' ? (object as ConfigMap) : {}
+  return { data, binaryData: way === 'variable' ? {} : binaryData }
+}
+
+export function keysIn(object: Stored | undefined, way?: Use['way']): readonly string[] {
+  return Object.values(readableIn(object, way)).flatMap((values) => Object.keys(values))
 }
 
 /** Undefined if the key doesn't exist, or the origin is no key. */
 export function valueAt(origin: Origin, lookup: Lookup, way?: Use['way']): Bytes | undefined {
   if (origin.type !== 'key' || origin.key === undefined) return undefined
-  const value = valuesOf(origin.source, lookup(origin.source), way).get(origin.key)
-  return value !== undefined && way === 'variable' ? bytesOf(textOf(value)) : value
+  const { data, binaryData } = readableIn(lookup(origin.source), way)
+  const binary = own(binaryData, origin.key)
+  if (binary !== undefined) return decodeBase64(binary)
+  const text = own(data, origin.key)
+  if (text === undefined) return undefined
+  const value = origin.source.kind === 'Secret' ? decodeBase64(text) : bytesOf(text)
+  return way === 'variable' ? bytesOf(textOf(value)) : value
 }
 
 function isRequiredAndMissing(origin: Origin, lookup: Lookup, way: Use['way']): boolean {
@@ -73,9 +77,6 @@ function isRequiredAndMissing(origin: Origin, lookup: Lookup, way: Use['way']): 
   if (lookup(origin.source) === 'missing') return true
   return origin.isNamed === true && valueAt(origin, lookup, way) === undefined
 }
-
-const own = <T>(values: { readonly [key: string]: T }, key: string): T | undefined =>
-  Object.hasOwn(values, key) ? values[key] : undefined
 
 /** Reads a variable or a file, as `kubectl exec` would. */
 function read(use: Use, held: ContainerConfiguration): Pick<Holding, 'value' | 'isDirectory'> {
@@ -165,10 +166,10 @@ function holdingOf(use: Use, scope: Scope): Omit<Holding, 'use'> {
 const isFromSecret = (origin: Origin) => origin.type === 'key' && origin.source.kind === 'Secret'
 
 /** A Secret's value can also be in a removed key, a `$(NAME)` reference, or a place that two share. */
-function maySpillSecret({ origin, place, together }: Use, uses: readonly Use[]): boolean {
+function maySpillSecret({ origin, together }: Use, sharing: readonly Use[]): boolean {
   const isIndirect = origin.type === 'field' ? origin.text.includes('$(') : origin.type !== 'key'
   if (isIndirect && together.some(isFromSecret)) return true
-  return uses.some((other) => other.place === place && isFromSecret(other.origin))
+  return sharing.some((other) => isFromSecret(other.origin))
 }
 
 /** Returns what a pod has for each variable and file of its spec. */
@@ -180,12 +181,15 @@ export function holdingsOf(
   const scope = { pod, inspection, lookup }
   const keysOf = (source: Source, way: Use['way']) => {
     const objects = [lookup(source), copyOf(scope, source)?.object]
-    return [...new Set(objects.flatMap((one) => [...valuesOf(source, one, way).keys()]))]
+    return [...new Set(objects.flatMap((one) => keysIn(one, way)))]
   }
   const uses = usesOf(pod.spec, { keysOf, containers: inspection?.containers ?? [] })
-  return uses.map((use, at): Holding => {
+  const byPlace = groupBy(uses, ({ place }) => place)
+  return uses.map((use): Holding => {
     if (use.container === undefined) return { use, outlook: 'unmounted' }
-    if (isOverridden(use, uses.slice(at + 1), scope)) return { use, outlook: 'overridden' }
-    return { use, ...holdingOf(use, scope), isSecret: maySpillSecret(use, uses) }
+    const sharing = byPlace.get(use.place)!
+    const later = sharing.slice(sharing.indexOf(use) + 1)
+    if (isOverridden(use, later, scope)) return { use, outlook: 'overridden' }
+    return { use, ...holdingOf(use, scope), isSecret: maySpillSecret(use, sharing) }
   })
 }

@@ -9,6 +9,7 @@ import type {
 } from '../../api/generated/core-v1'
 import { containersOf } from '../../api/machinery/pod-containers'
 import type { ContainerConfiguration } from '../../lab/inspections/configuration'
+import { groupBy } from '../../std/group-by'
 import { isConfigVolume } from './configuration'
 
 export interface Source {
@@ -49,7 +50,7 @@ export interface Use extends Entry {
   /** The variable's name, or the file's path in the container. */
   readonly place: string
   readonly mountPath?: string
-  /** The origins that the kubelet reads together. If one is missing, it reads none. */
+  /** What the kubelet reads together, with one key for a whole source. If one is missing, it reads none. */
   readonly together: readonly Origin[]
 }
 
@@ -114,6 +115,13 @@ function expand(
   })
 }
 
+/** Of a whole source's keys, which share one `source` object, it returns only the first. */
+function originsOf(entries: readonly Entry[]): readonly Origin[] {
+  const origins = entries.map(({ origin }) => origin)
+  const groups = groupBy(origins, (one) => (one.type === 'key' && !one.isNamed ? one.source : one))
+  return [...groups.values()].map(([first]) => first!)
+}
+
 /** Whether the kubelet has added a variable for a Service, such as `WEB_PORT_80_TCP`. */
 function isServiceVariable(name: string, env: ContainerConfiguration['env']): boolean {
   return [...name.matchAll(/_(SERVICE_HOST$|SERVICE_PORT|PORT$|PORT_\d)/g)].some(({ index }) =>
@@ -141,7 +149,7 @@ function variableUses({ name: container, env = [], envFrom = [] }: Container, kn
       return { name: one.name, origin: variableOrigin(one), part: 'env' as const, item: one.name }
     }),
   ]
-  const together = entries.map(({ origin }) => origin)
+  const together = originsOf(entries)
   return entries.map((one) => ({ ...one, container, way: 'variable', place: one.name, together }))
 }
 
@@ -178,7 +186,8 @@ function volumeEntries(volume: Volume, known: Known, held: readonly string[]): r
         prefix: '',
       }
     })
-  const extra = held.filter((file) => !named.flat().some((entry) => entry?.name === file))
+  const names = new Set(named.flat().map((entry) => entry?.name))
+  const extra = held.filter((file) => !names.has(file))
   const expanded = [...expand(wholes, (source) => known.keysOf(source, 'folder'), extra)]
   return named.flatMap((entries) => entries ?? expanded.shift()!)
 }
@@ -192,7 +201,7 @@ function mountUses(
   const mounts = known.containers.find(({ name }) => name === container)?.mounts
   const held = mounts?.find(({ path }) => path === mountPath)
   const entries = volumeEntries(volume, known, Object.keys(held?.files ?? {}))
-  const together = entries.map(({ origin }) => origin)
+  const together = originsOf(entries)
   const common = { part: 'volume' as const, item: volume.name, container, mountPath, together }
   const subPath = held?.subPath ?? withoutSlash(mount?.subPath || mount?.subPathExpr || '')
   if (!subPath) {

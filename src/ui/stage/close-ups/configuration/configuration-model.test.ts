@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import type { ConfigMap, Pod, PodSpec } from '../../../../api/generated/core-v1'
 import { type ConfigurationInput, configurationModel, excerpt } from './configuration-model'
 
@@ -72,4 +72,17 @@ it('marks only one of two mounts of a volume', () => {
     mark: { part: 'volume', item: 'files', mountPath: '/etc/size' },
   })
   expect(groups.filter(({ isLit }) => isLit).map(({ value }) => value)).toEqual(['S'])
+})
+
+it('reads a value no more often if there are more keys or more replicas', () => {
+  const readsOf = (keys: number, replicas: number) => {
+    const values = Object.fromEntries(Array.from({ length: keys }, (_, at) => [`K${at}`, 'new']))
+    const read = vi.fn(() => 'new')
+    const data = Object.defineProperty({ ...values }, 'K0', { get: read })
+    const spec = specOf({ envFrom: [{ configMapRef: { name: 'style' } }] })
+    const pods = Array.from({ length: replicas }, () => podWith(values, spec))
+    configurationModel({ pods, lookup: () => ({ ...style, data }) })
+    return read.mock.calls.length
+  }
+  expect(readsOf(50, 10)).toBe(readsOf(1, 1))
 })

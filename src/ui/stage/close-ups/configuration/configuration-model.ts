@@ -4,14 +4,16 @@ import { containersOf } from '../../../../api/machinery/pod-containers'
 import {
   type Holding,
   holdingsOf,
+  keysIn,
   type Lookup,
   valueAt,
-  valuesOf,
 } from '../../../../explain/references/config-holdings'
 import type { Origin, Source, Use } from '../../../../explain/references/config-uses'
+import { isConfigVolume } from '../../../../explain/references/configuration'
 import type { ConfigurationInspection } from '../../../../lab/inspections/configuration'
 import type { ConfigurationPart, Mark } from '../../../../lab/lessons/mark'
 import { type Bytes, textOf } from '../../../../std/bytes'
+import { groupBy } from '../../../../std/group-by'
 import { containerViews } from '../../../kinds/pod/container-view'
 import { workloadKeyOf } from '../../../kinds/workloads/hues'
 import { litBy } from '../parts'
@@ -36,11 +38,16 @@ export interface KeyGroup {
   readonly isLit: boolean
 }
 
+interface Inspected {
+  readonly pod: Pod
+  readonly inspection?: ConfigurationInspection
+}
+
 export interface ConfigurationInput {
   /** The ConfigMap or Secret that the picture is about. Undefined if it is about the pods. */
   readonly source?: Source
   readonly template?: PodSpec
-  readonly pods: readonly { readonly pod: Pod; readonly inspection?: ConfigurationInspection }[]
+  readonly pods: readonly Inspected[]
   readonly lookup: Lookup
   readonly mark?: Mark<ConfigurationPart>
 }
@@ -57,6 +64,21 @@ function wordOf(pod: Pod, { use, outlook }: Holding): string | undefined {
   return view?.startedAt ? undefined : pod.spec.nodeName ? view?.word : 'Pending'
 }
 
+/** Returns all that a pod's lines depend on, except the time of its next refresh. */
+function likenessOf({ pod, inspection }: Inspected): string {
+  const { spec } = pod
+  const asked = [spec.restartPolicy, containersOf(spec), spec.volumes?.filter(isConfigVolume)]
+  const states = containerViews(pod).map(({ startedAt, word }) => !startedAt && word)
+  const { containers, kubelet } = inspection ?? {}
+  return JSON.stringify([
+    workloadKeyOf(pod),
+    // The volume with the token has another name in each pod.
+    JSON.stringify(asked).replace(/"name":"kube-api-access-\w+"/g, ''),
+    [!spec.nodeName, states],
+    [containers, kubelet?.copies, kubelet?.refreshAt === undefined],
+  ])
+}
+
 function linesOf({ pods, template, lookup, mark }: ConfigurationInput): readonly Line[] {
   const lines = new Map<string, Line>()
   const lineOf = (holding: Holding, spec: PodSpec) => ({
@@ -64,7 +86,11 @@ function linesOf({ pods, template, lookup, mark }: ConfigurationInput): readonly
     container: containersOf(spec).length > 1 ? holding.use.container : undefined,
     isLit: 'data-lit' in litBy(mark, holding.use.part, holding.use),
   })
-  for (const { pod, inspection } of pods) {
+  // Replicas mostly have the same, so one stands for all that are alike.
+  for (const alike of groupBy(pods, likenessOf).values()) {
+    const { pod, inspection } = alike[0]!
+    const members = alike.map((one) => one.pod)
+    const lastRefreshAt = Math.max(...alike.map((one) => one.inspection?.kubelet?.refreshAt ?? 0))
     for (const holding of holdingsOf(pod, inspection, lookup)) {
       const { use, outlook, value, isDirectory } = holding
       const word = wordOf(pod, holding)
@@ -77,8 +103,8 @@ function linesOf({ pods, template, lookup, mark }: ConfigurationInput): readonly
         word,
       ])
       const before = lines.get(id)
-      const refreshAt = holding.refreshAt && Math.max(holding.refreshAt, before?.refreshAt ?? 0)
-      const all = [...(before?.pods ?? []), pod]
+      const refreshAt = holding.refreshAt && Math.max(lastRefreshAt, before?.refreshAt ?? 0)
+      const all = [...(before?.pods ?? []), ...members]
       lines.set(id, { ...lineOf(holding, pod.spec), word, refreshAt, pods: all })
     }
   }
@@ -116,14 +142,15 @@ export function configurationModel(input: ConfigurationInput): readonly KeyGroup
     )
   }
   const lines = all.filter(isShown).sort((a, b) => rankOf(b) - rankOf(a))
-  const keys = source ? [...valuesOf(source, lookup(source)).keys()] : []
+  const keys = source ? keysIn(lookup(source)) : []
   const origins = [
     ...lines.map(({ use }) => use.origin),
     ...(source ? keys.map((key): Origin => ({ type: 'key', source, key })) : []),
   ]
   if (source && origins.length === 0) origins.push({ type: 'key', source })
+  const linesByOrigin = groupBy(lines, ({ use }) => originId(use.origin))
   const groups = [...new Map(origins.map((one) => [originId(one), one]))].map(([id, origin]) => {
-    const own = lines.filter(({ use }) => originId(use.origin) === id)
+    const own = linesByOrigin.get(id) ?? []
     const isMarked =
       origin.type === 'key' && 'data-lit' in litBy(mark, 'data', { item: origin.key })
     const isLit = isMarked || own.some((line) => line.isLit)
