@@ -2,6 +2,7 @@ import { formatTime } from '../../api/machinery/time'
 import type { ScriptProblem } from '../../lab/inspections/scripts'
 import type { PodProgramContext } from '../../node/runtime/pod-program'
 import type { Clock } from '../../sim/process'
+import { shortenEnd } from '../../std/shorten'
 
 const textLengthMax = 16_384
 const framesMax = 8
@@ -35,7 +36,7 @@ export class Log {
   }
 
   print(text: string): void {
-    const shown = text.length > textLengthMax ? `${text.slice(0, textLengthMax)}…` : text
+    const shown = shortenEnd(text, textLengthMax)
     for (const line of shown.split('\n')) {
       if (!line.includes('(<runtime>:')) this.#context.print(line)
     }

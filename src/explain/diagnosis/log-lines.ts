@@ -1,7 +1,7 @@
 // Picks the line of a log that a cause quotes.
 
 import type { Pod } from '../../api/generated/core-v1'
-import { shortenMiddle } from '../../std/shorten-middle'
+import { shortenMiddle } from '../../std/shorten'
 import { type PodContainer, podContainers } from './containers'
 import type { DiagnosisContext } from './context'
 

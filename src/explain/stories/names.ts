@@ -1,7 +1,7 @@
 // How a story's sentences name objects.
 import { shortenPodNames } from '../../lab/explanations/pod-names'
 import type { StepObject } from '../../sim/causes'
-import { shortenMiddle } from '../../std/shorten-middle'
+import { shortenEnd, shortenMiddle } from '../../std/shorten'
 
 export { shortenPodNames }
 
@@ -45,5 +45,5 @@ export const shortenMessage = (text: string, startLength: number): string =>
 /** Shortens a text to at most `lengthMax` characters on one line. */
 export function shorten(text: string, lengthMax: number): string {
   const line = text.replaceAll('\n', ' ').trim()
-  return line.length > lengthMax ? `${line.slice(0, lengthMax - 1)}…` : line
+  return line.length > lengthMax ? shortenEnd(line, lengthMax - 1) : line
 }

@@ -1,5 +1,6 @@
 // Turns moves into lab commands, and describes what the commands did.
 import type { LabCommand, TypedLineResult } from '../../lab/commands/commands'
+import { shortenEnd } from '../../std/shorten'
 import type { Move } from '../format/lesson'
 import { splitCommands } from '../format/script'
 
@@ -36,7 +37,7 @@ const excerptLengthMax = 300
 
 function excerpt(text: string): string {
   const line = text.trim().replace(/\s+/g, ' ')
-  return line.length > excerptLengthMax ? `${line.slice(0, excerptLengthMax)}…` : line
+  return shortenEnd(line, excerptLengthMax)
 }
 
 export const hasFailed = ({ exitCode, wasInterrupted }: PlayedCommand): boolean =>

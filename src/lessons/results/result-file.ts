@@ -4,6 +4,7 @@ import { count } from '../../lab/commands/checks'
 import type { Build } from '../../lab/runs/build'
 import { buildName, parseRunValue, type RunFile, serializeRun } from '../../lab/runs/run-file'
 import { type Fields, isPlainObject } from '../../std/plain-object'
+import { shortenEnd } from '../../std/shorten'
 import { type AttemptReport, parseAttemptReport } from '../exam/attempt'
 import { variantOf } from '../format/variant-number'
 
@@ -161,7 +162,7 @@ function parseSittingReport(sitting: unknown): SittingReport | undefined {
 }
 
 export function shorten(text: string, lengthMax: number): string {
-  return text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text
+  return shortenEnd(text, lengthMax)
 }
 
 const failure = (error: string): ParsedResult => ({ ok: false, error })

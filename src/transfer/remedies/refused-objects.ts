@@ -1,5 +1,5 @@
 // Shortens the errors of `kubectl apply` and Helm to one sentence for each object.
-import { shortenMiddle } from '../../std/shorten-middle'
+import { shortenMiddle } from '../../std/shorten'
 
 /** The characters that remain at each end of a long reason. */
 const keptLength = 300

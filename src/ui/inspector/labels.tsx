@@ -1,4 +1,5 @@
 import { Funnel } from 'lucide-react'
+import { shortenEnd } from '../../std/shorten'
 import { filterStore } from '../session/view/filter-state'
 import { Breakable, ExpandableList, Hint } from './parts'
 
@@ -55,7 +56,7 @@ export function Annotations({ annotations }: { readonly annotations: Pairs }) {
           {value.length > ANNOTATION_PREVIEW_LENGTH ? (
             <details>
               <summary className="truncate font-mono text-xs">
-                {value.slice(0, ANNOTATION_PREVIEW_LENGTH)}…
+                {shortenEnd(value, ANNOTATION_PREVIEW_LENGTH)}
               </summary>
               <p className="font-mono text-xs wrap-anywhere">{value}</p>
             </details>

@@ -1,3 +1,5 @@
+import { characterStart } from '../../std/shorten'
+
 const charactersMax = 240
 
 const withoutTags = (html: string): string =>
@@ -15,5 +17,6 @@ export function readableText(body: string): string {
   const title = /<title>([^<]*)/i.exec(body)?.[1]?.trim() ?? ''
   const visibleText = withoutTags(body.replace(/<(title|style|script)\b[\s\S]*?<\/\1>/gi, ''))
   const text = isHtml ? visibleText || title : body.trim()
-  return text.length > charactersMax ? `${text.slice(0, charactersMax).trimEnd()}…` : text
+  if (text.length <= charactersMax) return text
+  return `${text.slice(0, characterStart(text, charactersMax)).trimEnd()}…`
 }

@@ -1,4 +1,5 @@
 import { isPlainObject } from '../../../std/plain-object'
+import { shortenEnd } from '../../../std/shorten'
 
 /**
  * A field that differs between two versions of an object. The values are formatted as short
@@ -50,5 +51,5 @@ function compare(
 function formatValue(value: unknown): string {
   if (value === undefined) return 'nothing'
   const text = typeof value === 'string' ? value : (JSON.stringify(value) ?? '')
-  return text.length > 40 ? `${text.slice(0, 40)}…` : text
+  return shortenEnd(text, 40)
 }

@@ -3,6 +3,7 @@
 import type { Relation } from '../../../explain/references/reference'
 import type { Entrance } from '../../../lab/entrances/entrances'
 import { groupBy } from '../../../std/group-by'
+import { shortenEnd } from '../../../std/shorten'
 import type { AppGraph, GraphEdge, GraphNode, Problem } from '../../kinds/graph/graph'
 import { releaseKey } from '../../kinds/graph/releases'
 import type { Group } from './groups'
@@ -187,5 +188,5 @@ function routeNote({ relation, from, label }: GraphEdge, edges: readonly GraphEd
   const host = label.split('/')[0]!
   const isHostShared = routes.every((edge) => edge.label.startsWith(`${host}/`))
   const text = isHostShared ? label.replaceAll(`${host}/`, '/') : label
-  return text.length > NOTE_LENGTH_MAX ? `${text.slice(0, NOTE_LENGTH_MAX - 1)}…` : text
+  return text.length > NOTE_LENGTH_MAX ? shortenEnd(text, NOTE_LENGTH_MAX - 1) : text
 }

@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import type { ConfigMap, Pod, PodSpec } from '../../../../api/generated/core-v1'
+import { bytesOf } from '../../../../std/bytes'
 import { type ConfigurationInput, configurationModel, excerpt } from './configuration-model'
 
 const style = { metadata: { name: 'style' }, data: { color: 'green', size: 'S' } } as ConfigMap
@@ -58,6 +59,13 @@ it('shortens a long value around its first difference', () => {
     `# The proxy's settings\nserver {\n  listen ${port};\n  root /srv/www;\n}`
   expect(excerpt(fileOf(80), fileOf(90))).toBe('…  listen 80;↵  root /srv…')
   expect(excerpt(fileOf(80), undefined)).toBe("# The proxy's settings↵s…")
+})
+
+it('cuts no emoji in two', () => {
+  const start = 'a'.repeat(23)
+  expect(excerpt(bytesOf(`${start}😀b`), undefined)).toBe(`${start}…`)
+  const [one, other] = ['a1', 'a2'].map((end) => bytesOf('😀'.repeat(12) + end))
+  expect(excerpt(one!, other)).toBe(`…${'😀'.repeat(6)}a1`)
 })
 
 it('marks only one of two mounts of a volume', () => {

@@ -14,6 +14,7 @@ import type { ConfigurationInspection } from '../../../../lab/inspections/config
 import type { ConfigurationPart, Mark } from '../../../../lab/lessons/mark'
 import { type Bytes, textOf } from '../../../../std/bytes'
 import { groupBy } from '../../../../std/group-by'
+import { characterStart } from '../../../../std/shorten'
 import { containerViews } from '../../../kinds/pod/container-view'
 import { workloadKeyOf } from '../../../kinds/workloads/hues'
 import { litBy } from '../parts'
@@ -183,8 +184,8 @@ export function excerpt(value: Bytes, other: Bytes | undefined): string {
   while (at < text.length && text[at] === otherText[at]) at++
   const isEarly = text === otherText || at < EXCERPT_LENGTH - 6
   const lineStart = text.lastIndexOf('\n', at - 2) + 1
-  const start = isEarly ? 0 : Math.max(lineStart, at - CONTEXT_LENGTH)
-  const end = start + EXCERPT_LENGTH
+  const start = isEarly ? 0 : characterStart(text, Math.max(lineStart, at - CONTEXT_LENGTH))
+  const end = characterStart(text, start + EXCERPT_LENGTH)
   const shown = text
     .slice(start, end)
     .replaceAll('\n', '↵')
