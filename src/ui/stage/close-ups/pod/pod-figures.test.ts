@@ -57,6 +57,27 @@ it("prefers a container's restartPolicy to the pod's", () => {
   expect([value, steps[0]?.isAbsent, steps[1]?.isAbsent]).toEqual(['OnFailure', true, false])
 })
 
+it.each<[PodSpec['restartPolicy'], Partial<Container>, readonly boolean[]]>([
+  ['Always', {}, [false, true]],
+  ['Never', { restartPolicy: 'Always' }, [true, true]],
+])(
+  'forecasts the restarts under %s of a failing init container with %j',
+  (policy, own, restarts) => {
+    const lastState = { terminated: { exitCode: 1 } }
+    const state = { waiting: { reason: 'CrashLoopBackOff' } }
+    const initContainers = [{ name: 'wait', ...own }]
+    const pod = {
+      metadata: { name: 'web', uid: '1' },
+      spec: { restartPolicy: policy, initContainers, containers: [{ name: 'web' }] },
+      status: { initContainerStatuses: [{ name: 'wait', restartCount: 1, state, lastState }] },
+    } as unknown as Pod
+    const request = { mark: { part: 'restartPolicy' }, isHidden: false } as const
+    const { value, steps = [] } = podFigure(pod, podModel(pod), request)
+    expect([value, steps.at(-1)?.label]).toEqual([policy, 'wait so far'])
+    expect(steps.slice(0, 2).map(({ isAbsent }) => !isAbsent)).toEqual(restarts)
+  },
+)
+
 it("explains a command that can't be started, also during the back-off", () => {
   const message = 'failed to create containerd task: exec: "nosuch": executable file not found'
   const lastState = { terminated: { exitCode: 128, reason: 'StartError', message } }

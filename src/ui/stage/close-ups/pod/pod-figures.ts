@@ -53,7 +53,7 @@ export function podFigure(pod: Pod, model: PodModel, request: Request): FieldFig
 
 const PULL_RULES: { readonly [policy: string]: string } = {
   Always: 'asks the registry at each start',
-  IfNotPresent: 'pulls only if the node lacks it',
+  IfNotPresent: 'pulls if the node lacks it, or to check a login',
   Never: 'uses only what the node has',
 }
 
@@ -210,15 +210,18 @@ function lifecycleFigure({ pod, marked: { container, actual }, mark }: Subject):
   }
 }
 
+/** The forecast is for the marked container, also if the field is the pod's. */
 function restartFigure({ pod, marked, mark }: Subject): FieldFigure {
   const { name, restartPolicy: own, restartPolicyRules: rules = [] } = marked.container
-  const policy = (mark.container ? own : pod.spec.restartPolicy) ?? pod.spec.restartPolicy
+  const policy = own ?? pod.spec.restartPolicy
   const exit = (label: string, code: number): Step => {
+    if (marked.role === 'init' && code === 0)
+      return { label, text: 'this init container is done', isAbsent: true, isForecast: true }
     const restarts = containerShouldRestart(undefined, { name, restartPolicy: policy }, code)
     const text = restarts ? 'it is restarted in this pod' : "it isn't restarted"
     return { label, text, isAbsent: !restarts, isForecast: true }
   }
-  const exceptions = (mark.container ? rules : []).map(({ action, exitCodes }): Step => {
+  const exceptions = rules.map(({ action, exitCodes }): Step => {
     const label = `Exit code ${exitCodes?.operator} ${exitCodes?.values?.join(', ')}`
     return { label, text: action, isForecast: true }
   })
@@ -233,12 +236,13 @@ function restartFigure({ pod, marked, mark }: Subject): FieldFigure {
   const never = isJob ? 'To retry, the Job creates a new pod.' : undefined
   const backOff = 'The kubelet waits longer before each further restart.'
   const sidecar = 'It is a sidecar: it keeps running beside the containers, and ends after them.'
+  const rule = marked.role === 'sidecar' ? sidecar : policy === 'Never' ? never : backOff
+  const isOverridden = own !== undefined && !mark.container
   return {
     field: 'restartPolicy',
-    value: policy ?? 'Always',
+    value: (mark.container ? policy : pod.spec.restartPolicy) ?? 'Always',
     steps: [...exceptions, exit('After exit code 0', 0), exit('After another exit code', 1), soFar],
-    sentence:
-      mark.container && marked.role === 'sidecar' ? sidecar : policy === 'Never' ? never : backOff,
+    sentence: isOverridden ? `${name} follows its own restartPolicy, ${own}.` : rule,
   }
 }
 

@@ -5,6 +5,7 @@ import type {
   PodAffinityTerm,
   PodSpec,
   Toleration,
+  TopologySpreadConstraint,
 } from '../../../../api/generated/core-v1'
 import { isPodTerminal } from '../../../../api/machinery/pod-phase'
 import { selectorMatches } from '../../../../api/machinery/selectors'
@@ -138,19 +139,24 @@ function labelText({ metadata: { labels } }: Node, key: string): string {
   return shorten(labels?.[key] === undefined ? `no ${key}` : `${key}=${labels[key]}`)
 }
 
-/** Counts the pods that a term's selector matches now, in the node's topology domain. */
+/**
+ * Counts the pods that a term's selector matches now, in the node's topology domain. The scheduler
+ * skips Terminating pods for topology spread, but not for affinity.
+ */
 function domainText(
   node: Node,
-  term: PodAffinityTerm,
+  term: PodAffinityTerm | TopologySpreadConstraint,
   { pod, nodes, podsByNode }: PlacementContext,
 ): string {
-  const { topologyKey: key, labelSelector, namespaces = [pod.metadata.namespace] } = term
+  const { topologyKey: key, labelSelector } = term
+  const isSpread = 'maxSkew' in term
+  const { namespaces = [pod.metadata.namespace], namespaceSelector } = isSpread ? {} : term
   const domain = node.metadata.labels?.[key]
-  if (domain === undefined || term.namespaceSelector) return labelText(node, key)
+  if (domain === undefined || namespaceSelector) return labelText(node, key)
   const matches = (other: Pod) =>
     namespaces.some((namespace) => namespace === other.metadata.namespace) &&
     !isPodTerminal(other) &&
-    !other.metadata.deletionTimestamp &&
+    !(isSpread && other.metadata.deletionTimestamp) &&
     selectorMatches(labelSelector, other.metadata.labels) &&
     (term.matchLabelKeys ?? []).every(
       (k) => other.metadata.labels?.[k] === pod.metadata.labels?.[k],
