@@ -143,7 +143,7 @@ describe('a Dockerfile', () => {
     ['# nothing\n', 1, /needs a base image. Begin with FROM/],
     ['apiVersion: v1', 1, /Is this a manifest\?/],
     ['RUN ls', 1, /RUN needs an image to work on. Put FROM before it./],
-    ['FROM ngnix', 1, /No registry has the image ngnix/],
+    ['FROM ngnix', 1, /The registry has no image ngnix/],
     ['FROM alpine\nCOPY a.txt b.txt /x/', 2, /can't find a.txt, b.txt. Open each file in a tab/],
     ['FROM alpine\nCOPY a.txt', 2, /COPY needs a source and a target/],
     ['FROM alpine\nCOPY --from=alpine:3.20 /no /x', 2, /can't find \/no in alpine:3.20/],

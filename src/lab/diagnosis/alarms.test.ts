@@ -60,7 +60,7 @@ it.each<[string, Entry[], string]>([
   [
     'what is stuck before what waits',
     [lost, badImage('api')],
-    'api has 2 of 3 pods ready. No registry has the image ngnix. In web, 1 of 3 pods is lost on worker-1, and will be replaced in 4:10. Kubernetes waits in case the machine returns.',
+    'api has 2 of 3 pods ready. The registry has no image ngnix. In web, 1 of 3 pods is lost on worker-1, and will be replaced in 4:10. Kubernetes waits in case the machine returns.',
   ],
 ])('says %s', (_, entries, sentence) => {
   expect(alarmTexts(entries, 0).join(' ')).toBe(sentence)

@@ -17,7 +17,7 @@ export type PullProblem =
   | 'other'
 
 const pullTexts: { readonly [problem in PullProblem]: (image: string) => Words } = {
-  absent: (image) => ['image not found', `No registry has the image ${image}.`],
+  absent: (image) => ['image not found', `The registry has no image ${image}.`],
   denied: (image) => ['image not found', `The image ${image} doesn't exist, or needs a password.`],
   invalid: (image) => ['invalid image name', `${image} isn't a valid image name.`],
   noHost: (image) => ['no such registry', `The registry of ${image} doesn't exist.`],

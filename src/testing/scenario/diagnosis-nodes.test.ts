@@ -51,8 +51,8 @@ it.each([1, 2])('puts a mistake before a lost pod, with %i workers', (workers) =
   create('after', 'nginx:1.277')
   for (const time of [10, 60]) {
     run(`sleep ${time}`)
-    expect(line('deployment/before')).toMatch(/stuck +No registry has/)
-    expect(line('deployment/after')).toMatch(/stuck +No registry has/)
+    expect(line('deployment/before')).toMatch(/stuck +The registry has no image/)
+    expect(line('deployment/after')).toMatch(/stuck +The registry has no image/)
     expect(line('deployment/exits')).toMatch(/stuck .*exit code 3/)
     expect(line('deployment/sound')).toContain('lost on worker-1')
   }

@@ -146,7 +146,7 @@ describe('an observer of the API', () => {
 
   it("explains a stuck rollout with the kubelet's own message", () => {
     const { anchor, texts } = enter('kubectl set image deployment/web nginx=nginx:1.99')
-    expect(texts[1]).toContain('No registry has the image nginx:1.99.')
+    expect(texts[1]).toContain('The registry has no image nginx:1.99.')
     const request: StoryRequest = {
       question: 'why',
       anchor: { ...web, type: 'objectState' } as StoryAnchor,

@@ -169,7 +169,7 @@ describe('the check', () => {
   it.each([
     [
       'zz-stuck',
-      "zz-stuck.md: At its end, the cluster has a problem: typo isn't ready. No registry",
+      "zz-stuck.md: At its end, the cluster has a problem: typo isn't ready. The registry",
     ],
     ['refused', 'refused.md:3: The command lacks made.yaml, which refused.md:2 would have made.'],
     ['nameless', 'lacks netshoot, which nameless.md:2 would have made.'],

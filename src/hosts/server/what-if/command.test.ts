@@ -92,7 +92,7 @@ it.each([
   [
     'an app that fails already',
     web.replace('acme/web:1', 'nginx:nope'),
-    /fail before any fault.*No registry has the image nginx:nope/,
+    /fail before any fault.*The registry has no image nginx:nope/,
   ],
 ])('exits with 2 for %s', async (_, text, message) => {
   if (text) write({ 'app.yaml': text })

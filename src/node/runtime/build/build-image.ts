@@ -190,7 +190,7 @@ class Build {
     if (name === 'scratch') return emptyImage
     const found = this.#request.resolve(name)
     if (found.ok) return found.manifest.image
-    return `No registry has the image ${name}. Check its name and tag, or build it first.`
+    return `The registry has no image ${name}. Check its name and tag, or build it first.`
   }
 
   #copy(stage: BuildStage, instruction: Instruction): string | undefined {
