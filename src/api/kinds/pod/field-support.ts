@@ -1,5 +1,6 @@
 // Which fields of v1.36's pod spec Kubarium simulates. Every field is in exactly one of three lists.
 import { optionNames } from '../../machinery/not-simulated'
+import { isPrivateImage } from '../../machinery/private-image'
 
 /** Fields that are stored and validated, but lack their effect for the same reason. */
 export interface UnsimulatedFields {
@@ -9,6 +10,8 @@ export interface UnsimulatedFields {
   readonly sentence: string
   /** Matches the values that lack their effect. Undefined for all but empty and false ones. */
   readonly values?: RegExp
+  /** Whether the fields do have their effect, given the manifest in which they are set. */
+  isSimulatedIn?(manifest: unknown): boolean
 }
 
 /** The volume types that both pods and PersistentVolumes have, at `prefix`. */
@@ -19,6 +22,19 @@ export const unsimulatedVolumes = (prefix: string): UnsimulatedFields => ({
   sentence: "A pod that mounts such a volume won't start.",
 })
 
+function hasPrivateImage(value: unknown): boolean {
+  return Object.entries(typeof value === 'object' ? (value ?? {}) : {}).some(([name, child]) =>
+    name === 'image' && typeof child === 'string' ? isPrivateImage(child) : hasPrivateImage(child),
+  )
+}
+
+/** The field of both pods and ServiceAccounts. */
+export const pullSecrets: UnsimulatedFields = {
+  paths: ['imagePullSecrets'],
+  sentence: 'Only the image kubarium/private needs a login here.',
+  isSimulatedIn: hasPrivateImage,
+}
+
 const row = (paths: string, sentence: string, values?: RegExp): UnsimulatedFields => ({
   paths: optionNames(paths),
   sentence,
@@ -28,7 +44,7 @@ const security = (field: string) => `securityContext.${field} containers.securit
 
 const unsimulated = [
   row('hostIPC', 'The pod keeps its own /dev/shm.'),
-  row('imagePullSecrets', 'Only the image kubarium/private needs a login here.'),
+  pullSecrets,
   row('schedulingGroup', 'Every pod is scheduled on its own.'),
   row(security('seLinuxOptions'), 'The nodes have no SELinux.'),
   row(security('seccompProfile.localhostProfile'), "The profile must exist, but isn't enforced."),

@@ -4,10 +4,9 @@ import { podFieldSupport, type UnsimulatedFields } from './field-support'
 
 type Steps = readonly (string | number)[]
 
-export interface FoundField {
+export interface FoundField extends Pick<UnsimulatedFields, 'sentence' | 'isSimulatedIn'> {
   /** The path from the object's root, with list indexes. */
   readonly path: Steps
-  readonly sentence: string
 }
 
 /** Rows as a tree of field names, so that a search visits only the fields that lead to a row. */
@@ -35,18 +34,22 @@ const isSet = (value: unknown): boolean =>
   typeof value === 'object' ? Object.keys(value ?? {}).length > 0 : Boolean(value)
 
 /** `value` may have any shape, because the editor passes manifests that haven't been validated. */
-export function findFields(value: unknown, tree: FieldTree, path: Steps = []): FoundField[] {
+export function findFields(value: unknown, tree: FieldTree, manifest = value): FoundField[] {
+  return fieldsBelow(value, tree, []).filter((field) => !field.isSimulatedIn?.(manifest))
+}
+
+function fieldsBelow(value: unknown, tree: FieldTree, path: Steps): FoundField[] {
   if (tree.row) {
-    const { values, sentence } = tree.row
+    const { values, sentence, isSimulatedIn } = tree.row
     const matches = (item: unknown) => !values || (typeof item === 'string' && values.test(item))
-    return isSet(value) && [value].flat().some(matches) ? [{ path, sentence }] : []
+    return isSet(value) && [value].flat().some(matches) ? [{ path, sentence, isSimulatedIn }] : []
   }
   if (typeof value !== 'object' || value === null) return []
-  if (Array.isArray(value)) return value.flatMap((item, i) => findFields(item, tree, [...path, i]))
+  if (Array.isArray(value)) return value.flatMap((item, i) => fieldsBelow(item, tree, [...path, i]))
   let found: FoundField[] = []
   for (const name of Object.keys(value)) {
     const field = tree.fields.get(name)
-    if (field) found = found.concat(findFields(Reflect.get(value, name), field, [...path, name]))
+    if (field) found = found.concat(fieldsBelow(Reflect.get(value, name), field, [...path, name]))
   }
   return found
 }

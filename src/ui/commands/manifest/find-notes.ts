@@ -26,6 +26,7 @@ type Path = readonly (string | number)[]
  */
 export function findNotes(manifest: Manifest, hasProvider = false): readonly Note[] {
   const notes: Note[] = []
+  const values = manifest.documents.map(({ value }) => value)
   for (const { index, value } of manifest.documents) {
     const note = (path: Path, content: Pick<Note, 'fact' | 'sentence'>) => {
       const range = manifest.locate(index, path)
@@ -34,7 +35,9 @@ export function findNotes(manifest: Manifest, hasProvider = false): readonly Not
     }
     const kind = String(value.kind)
     const rows = kind === 'Service' && hasProvider ? undefined : notSimulated.get(kind)
-    const found = rows ? findFields(value, fieldTree(rows)) : unsimulatedPodFields(kind, value)
+    const found = rows
+      ? findFields(value, fieldTree(rows), values)
+      : unsimulatedPodFields(kind, value)
     for (const { path, sentence } of found)
       note(path, { fact: 'is stored, not simulated', sentence })
     for (const path of findCurlyQuoted(value)) {

@@ -164,6 +164,16 @@ kind: FlowSchema
     ])
   })
 
+  it.each([
+    ['acme/site', ['imagePullSecrets', 'spec.imagePullSecrets']],
+    ['kubarium/private:1.0', []],
+  ])('notes imagePullSecrets only if they have no effect on %s', (image, fields) => {
+    const text = `{kind: ServiceAccount, imagePullSecrets: [{name: login}]}
+---
+{kind: Pod, spec: {imagePullSecrets: [{name: login}], containers: [{image: '${image}'}]}}`
+    expect(findNotes(parseManifest(text)).map(({ field }) => field)).toEqual(fields)
+  })
+
   it('reports curly quotes around a value, but not inside one', () => {
     const text = `kind: Pod
 metadata: {name: a, annotations: {note: the “big” one}}

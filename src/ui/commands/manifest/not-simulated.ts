@@ -1,5 +1,9 @@
 // The fields outside pod specs that Kubarium stores and validates, but doesn't act on.
-import { type UnsimulatedFields, unsimulatedVolumes } from '../../../api/kinds/pod/field-support'
+import {
+  pullSecrets,
+  type UnsimulatedFields,
+  unsimulatedVolumes,
+} from '../../../api/kinds/pod/field-support'
 
 const field = (path: string, sentence: string): UnsimulatedFields => ({ paths: [path], sentence })
 
@@ -24,9 +28,7 @@ export const notSimulated: ReadonlyMap<string, readonly UnsimulatedFields[]> = n
       field('spec.loadBalancerIP', "There's no provider to assign it."),
     ],
     PersistentVolume: [unsimulatedVolumes('spec')],
-    ServiceAccount: [
-      field('imagePullSecrets', 'Only the image kubarium/private needs a login here.'),
-    ],
+    ServiceAccount: [pullSecrets],
     VolumeAttributesClass: [field('kind', "The CSI driver can't modify volumes.")],
     DeviceClass: deviceFeatures('spec', ['extendedResourceName']),
     ResourceClaim: claimFeatures('spec'),
