@@ -41,6 +41,10 @@ const FAVORS: { readonly [plugin: string]: string } = {
   TaintToleration: 'fewer taints',
 }
 
+/** Why a node that looks fuller in one view can lead: NodeResourcesFit's `LeastAllocated`. */
+const FREE_ROOM_RULE =
+  'Free room averages the free shares of CPU and memory. An unset request counts as 100m or 200Mi.'
+
 const VIEW_NAMES: { readonly [view: string]: string } = {
   cpu: 'CPU',
   memory: 'Memory',
@@ -191,6 +195,7 @@ function Nodes({ decision }: { readonly decision: SchedulingDecision }) {
   const strategy = FAVORS[decision.scoringStrategy ?? '']
   const favors = (plugin: string) =>
     (plugin === 'NodeResourcesFit' && strategy) || (FAVORS[plugin] ?? plugin)
+  const explainsRoom = !strategy && plugins.includes('NodeResourcesFit')
   const leadMax = (decision.scores[0]?.total ?? 0) - shared
   return (
     <div className="cycle-nodes">
@@ -243,6 +248,7 @@ function Nodes({ decision }: { readonly decision: SchedulingDecision }) {
           </span>
         ))}
       </small>
+      {explainsRoom && <small className="cycle-rule">{FREE_ROOM_RULE}</small>}
     </div>
   )
 }
