@@ -165,6 +165,15 @@ it("a network split by keyboard draws one line with each side's votes, and can b
   expect(page.has('split-line')).toBe(false)
   await page.press('{Control>}z{/Control}')
   expect(page.all('split-line')).toHaveLength(1)
+
+  const groups = [
+    ['master-1', 'worker-1'],
+    ['master-2', 'master-3', 'worker-3'],
+  ] as const
+  await page.command({ type: 'splitNetwork', groups })
+  await page.command({ type: 'removeWorker', machine: 'worker-3' })
+  await page.advance('1s')
+  expect([...document.querySelectorAll('.split-tag')].map(textOf)).toEqual(['worker-2: both sides'])
 })
 
 it('gives each workload of a large app a row, and leads to those that are out of view', async () => {

@@ -19,9 +19,13 @@ export function SplitLine() {
   const votes = useLab((state) => {
     return state && splitVotes(state)
   }, [])
+  const machines = useLab((state) => state?.machines.map(({ id }) => id), [])
   const placed = useMemo(() => split && layOutSplit(layout, model, split), [layout, model, split])
   if (!split || !placed) return null
-  const { parts, tags, anchor, leftRow } = placed
+  const { parts, anchor, leftRow } = placed
+  // A removed worker keeps its card until its Node is deleted, but is on no side.
+  const isRemoved = (id: string) => model.workers.includes(id) && !machines?.includes(id)
+  const tags = placed.tags.filter(({ id }) => !isRemoved(id))
   const [left, right] = model.masters.length > 0 ? (votes ?? []) : []
   const barStyle = {
     left: MARGIN,
