@@ -88,7 +88,9 @@ function findNodeTrouble(context: DiagnosisContext, id: string): Verdict | undef
   if (store && !(machine.role === 'worker' && isIsolated(context, machine)))
     return local ?? (isReady(node) ? undefined : store)
   const access = apiAccess(context, machine) ?? kubeletServerVerdict(context, id)
-  return worst([local, access]) ?? (isReady(node) ? undefined : reportedVerdict(context, id))
+  if (!isReady(node)) return worst([local, access]) ?? reportedVerdict(context, id)
+  // Some heartbeats still get through to a slow control plane, so the Node may stay Ready.
+  return worst([local, access?.cause?.type !== 'slowControlPlane' && access])
 }
 
 function powerVerdict(context: DiagnosisContext, { id, power }: MachineState): Verdict | undefined {
@@ -182,10 +184,12 @@ function slowNodeVerdict(
   if (!slow) return undefined
   const cause: Cause = { type: 'slowHeartbeats', node, ...slow }
   const source = slowSource(slow)
-  const startedAt = context.machinery?.process(node, 'kubelet')?.startedAt ?? 0
+  const { machinery } = context
+  const startedAt = machinery?.process(node, 'kubelet')?.startedAt ?? 0
+  const triesSince = Math.max(startedAt, machinery?.disturbedAt() ?? 0)
   const silentSince = context.timeOf(readyCondition(context.node(node))?.lastTransitionTime)
-  // A kubelet that was running when its Node became NotReady has already failed to get through.
-  const mayJoin = isJoining && (!own || startedAt > silentSince)
+  // If nothing has changed since its Node became NotReady, the kubelet has already failed to get through.
+  const mayJoin = isJoining && (!own || triesSince > silentSince)
   return mayJoin ? { ...waiting(cause, 'boot'), source } : stuck(cause, source)
 }
 

@@ -38,6 +38,17 @@ it('names the link of a NotReady Node, and makes the eviction conditional', () =
   run('lab reconnect worker-2; sleep 60')
 })
 
+it('waits for the heartbeats of a slow worker once its network is repaired', () => {
+  run('lab slowLinks worker-2 --latency 800ms')
+  c.perform({ type: 'splitNetwork', groups: [['lb-1', 'master-1', 'worker-1'], ['worker-2']] })
+  c.advance(seconds(100))
+  c.perform({ type: 'healNetwork' })
+  expect(line('machine/worker-2')).toMatch(/waiting +The network of worker-2 .* NotReady/)
+  c.advance(seconds(60))
+  expect(line('machine/worker-2')).toMatch(/ok +The network of worker-2 adds 800 ms/)
+  run('lab reconnect worker-2; sleep 60')
+})
+
 it('remarks on overload, which is stuck once requests time out', () => {
   run('kubectl create deployment api --image=registry.k8s.io/hpa-example')
   run('kubectl set resources deployment api --limits=cpu=200m')
@@ -58,4 +69,20 @@ it('promises no takeover while the disk of etcd is slow', () => {
     c.advance(seconds(20))
     expect(line('control-plane')).toMatch(/stuck +The disk of master-1 takes 3 s .* etcd/)
   }
+})
+
+it.each([
+  [1, 'slowDisk master-1 --latency 3s'],
+  [3, 'slowLinks lb-1 --latency 5s'],
+])('calls no pod lost because of a slow control plane: %i masters, %s', (masters, fault) => {
+  const slow = scenario({ masters, workers: 2 }, { freezes: false })
+  slow.boot()
+  typistAt(slow).run(`kubectl create job work --image=busybox -- sleep 30; sleep 10; lab ${fault}`)
+  const causes = new Set<string | undefined>()
+  for (let sample = 0; sample < 30; sample++) {
+    slow.advance(seconds(5))
+    causes.add(slow.cluster.diagnose('job/work').entries[0]?.cause?.type)
+  }
+  expect(causes).toContain('slowControlPlane')
+  expect(causes).not.toContain('podsLost')
 })
