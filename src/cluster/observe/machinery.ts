@@ -10,6 +10,7 @@ import { type ClusterSpec, managedOf } from '../../lab/spec/spec'
 import { storageDriverOf } from '../../lab/spec/storage-driver'
 import type { Kubelet } from '../../node/kubelet/kubelet'
 import { kernelNetwork } from '../../node/network/kernel'
+import type { KubeProxy } from '../../node/network/kube-proxy'
 import { isOnLoopback } from '../../node/runtime/network/sockets'
 import { queueOf } from '../../node/runtime/resources/stats'
 import { runtimeProcess } from '../../node/runtime/runtime-kind'
@@ -176,6 +177,9 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
       return isLocal ? localImageAdvice(spec, image, pullPolicy) : undefined
     },
     slicesOn: (machine, service) => serviceRulesOf(sim.machine(machine))?.slices(service) ?? [],
+    isSyncDue: (machine, service) =>
+      programOf<Partial<KubeProxy>>(sim.machine(machine), 'kube-proxy')?.isSyncDue?.(service) ===
+      true,
     policyBlock: (from, to, port, protocol) =>
       policyBlock(machineOf(to), { from, to, port, protocol }),
     requests: () => sources.requests.counts.list(sim.now) ?? [],

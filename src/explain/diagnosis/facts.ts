@@ -158,6 +158,8 @@ export interface Machinery {
   localImageAdvice(machine: string, image: string, pullPolicy?: string): string | undefined
   /** Returns the slices from which a machine's kube-proxy last wrote a Service's rules. */
   slicesOn(machine: string, service: string): readonly EndpointSlice[]
+  /** Whether a machine's kube-proxy is about to write a change of a Service that it has received. */
+  isSyncDue(machine: string, service: string): boolean
   /** Undefined if the NetworkPolicies allow the connection, or aren't enforced. */
   policyBlock(from: Pod, to: Pod, port: number, protocol: string): PolicyBlock | undefined
   /** The requests of the last minute, by route and outcome. */

@@ -53,6 +53,11 @@ export function serviceVerdict(context: DiagnosisContext, service: Service): Ver
     portVerdict(context, service, { port, slices }),
   )
   const verdict = worst(verdicts)
+  // kube-proxy still writes the rules that it received just before it lost the API.
+  const late =
+    verdict?.state === 'stuck' &&
+    outdated.find((machine) => context.machinery?.isSyncDue(machine, keyOf(service)))
+  if (late) return waiting({ type: 'lateRules', machine: late }, 'controller')
   if (verdict && verdicts.includes(undefined)) return { ...verdict, isPartial: true }
   return verdict ?? slowServiceVerdict(context, service) ?? addressVerdict(context, service) ?? ok
 }

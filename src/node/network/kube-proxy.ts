@@ -138,6 +138,11 @@ export class KubeProxy implements Process {
     this.#env.spawn(this.#firstSync())
   }
 
+  /** Whether it has received a change of a Service, and has yet to write it to the rules. */
+  isSyncDue(service: string): boolean {
+    return this.#scheduled && this.#dirty.has(service)
+  }
+
   inspect(): unknown {
     const { rules, proxy } = this.#kernel
     return { node: this.#options.nodeName, mode: proxy.mode, rules: rules.list() }

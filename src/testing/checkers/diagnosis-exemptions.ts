@@ -42,10 +42,6 @@ export const isRoutineWork = ({ metadata, status }: Pod, evidence = 'none'): boo
   evidence === 'none' &&
   (metadata.ownerReferences?.[0]?.kind === 'Job' || /^(Succeeded|Failed)$/.test(status.phase ?? ''))
 
-/** DG5: kube-proxy may still write the rules that it received just before it lost the API. */
-export const areRulesOnTheirWay = (entry: Entry, later: Entry, delay: Micros): boolean =>
-  entry.cause?.type === 'staleRules' && later.state !== 'stuck' && delay <= propagationTime(entry)
-
 /** DG6: a try can fail between two samples, so a back-off with a later deadline is another wait. */
 export const isNextBackOff = ({ wait }: Entry, later: Entry): boolean =>
   wait?.type === 'backOff' && (later.wait?.until ?? 0) > (wait.until ?? 0) + deadlineTolerance

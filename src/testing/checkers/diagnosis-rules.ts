@@ -6,7 +6,6 @@ import { groupBy } from '../../std/group-by'
 import { formatSeconds } from '../scenario/failure'
 import type { Scenario } from '../scenario/scenario'
 import {
-  areRulesOnTheirWay,
   blamesSlowMachine,
   deadlineTolerance,
   isNextBackOff,
@@ -108,7 +107,6 @@ export class DiagnosisRules {
     if (entry.type === 'control-plane') this.#reporter.sometimes('the control plane was stuck')
     if (entry.object) this.#reporter.sometimes('a part of the app was stuck')
     if (blamesSlowMachine(entry, this.health.slowMachines())) return
-    if (later.some((one) => areRulesOnTheirWay(entry, one.entry, one.time - time))) return
     let since: Micros | undefined
     for (const sample of later.filter((one) => one.time <= time + stuckHorizon)) {
       since = sample.health.isWhole ? (since ?? sample.time) : undefined

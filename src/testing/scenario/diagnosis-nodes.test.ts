@@ -72,3 +72,14 @@ it('remarks on a port mapping from a refused request until a Service has its por
   run('kubectl create service nodeport right --tcp=80 --node-port=30500')
   expect(line(id)).toMatch(/ok\n/)
 })
+
+it('waits for the rules that kube-proxy received just before the API was lost', () => {
+  const { run, line } = boot({ masters: 1, workers: 1 })
+  run('kubectl create deployment web --image=nginx:1.27')
+  run('kubectl expose deployment web --port=80 --selector=app=wbe; sleep 30')
+  // The Service's change is written at once, and its new endpoint a second later.
+  run('kubectl set selector service web app=web; sleep 0.3; lab powerOff master-1')
+  expect(line('service/web')).toMatch(/waiting +worker-1 has yet to get the latest rules/)
+  run('sleep 2')
+  expect(line('service/web')).toMatch(/ok\n/)
+})
