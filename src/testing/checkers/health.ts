@@ -103,14 +103,16 @@ export class HealthCheck {
     this.#pods = groupBy(active, (pod) => this.#workloadOf(pod))
   }
 
-  /** A claim that waits for its first consumer needs no volume until a pod uses it. */
+  /** A claim that waits for its first consumer needs no volume until a pod has used it. */
   #claim(claim: PersistentVolumeClaim | undefined): Health {
     const storageClass = this.get<StorageClass>(`storageclass/${claim?.spec.storageClassName}`)
     const pods = [...this.#objects.values()].filter(({ kind }) => kind === 'Pod') as Pod[]
     const isUsed = pods.some(({ spec }) =>
       spec.volumes?.some((one) => one.persistentVolumeClaim?.claimName === claim?.metadata.name),
     )
-    const isNeeded = isUsed || storageClass?.volumeBindingMode !== 'WaitForFirstConsumer'
+    const hasNode = claim?.metadata.annotations?.['volume.kubernetes.io/selected-node']
+    const isNeeded =
+      isUsed || !!hasNode || storageClass?.volumeBindingMode !== 'WaitForFirstConsumer'
     return failsIf(isNeeded && claim?.status?.phase !== 'Bound', 'not bound')
   }
 
@@ -343,8 +345,8 @@ export class HealthCheck {
   ): Health {
     const c = this.#c
     const health: Health = { isWhole: false }
-    // With few senders, a Service that loses half its requests could seem whole for minutes.
-    const all = senders.length < 3 ? [...senders, ...senders, ...senders] : senders
+    // With one request from each sender, a Service could miss its dead endpoint for minutes.
+    const all = [...senders, ...senders, ...senders]
     let successCount = 0
     for (const from of all) {
       const future = c.inject('checker.request', () => c.cluster.request(from, url))

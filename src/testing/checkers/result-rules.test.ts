@@ -27,7 +27,7 @@ beforeAll(() => {
     const diagnosis = c.cluster.diagnose()
     const report = { ...results.report(diagnosis)!, ...bug }
     rules.sample(report, diagnosis)
-    visits.checkResult(report, [0])
+    visits.checkResult(report)
   }
   check({})
   c.perform({ type: 'startTraffic', from: 'outside', url: 'http://web.default:81', perSecond: 1 })

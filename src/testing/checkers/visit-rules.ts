@@ -10,6 +10,8 @@ export class VisitRules {
   readonly #c: Scenario
   /** When each failed visit ended. */
   readonly #failures: Micros[] = []
+  /** When an incident may have begun. */
+  readonly #starts = new Set<Micros>()
 
   constructor(reporter: InvariantReporter, c: Scenario) {
     this.#reporter = reporter
@@ -30,14 +32,18 @@ export class VisitRules {
   }
 
   /**
-   * An incident begins with one of the actions, whose times are `actionTimes`, or with the result's
-   * own step, such as the restart of a slow master's API server.
+   * Call it before each action, with the result that the action is going to replace. An incident
+   * begins with an action, or with a result's own step, such as a timeout in a slow network.
    */
-  checkResult(report: ActionReport, actionTimes: readonly Micros[]): void {
-    const { text, detail, failedVisits, actedAt } = report
+  noteAction(replaced: ActionReport | undefined): void {
+    if (replaced) this.#starts.add(replaced.actedAt)
+    this.#starts.add(this.#c.now)
+  }
+
+  checkResult({ text, detail, failedVisits, actedAt }: ActionReport): void {
     if (failedVisits === undefined) return
     this.#reporter.sometimes('a result counted the failed visits')
-    const starts = [...actionTimes, actedAt]
+    const starts = [...this.#starts, actedAt]
     const counts = starts.map((time) => this.#failures.filter((at) => at > time).length)
     const isTrue = counts.includes(failedVisits)
     this.#reporter.assert(

@@ -73,6 +73,8 @@ const programs: Mistakes = {
       [`${web}.resources.limits.memory`]: '300Mi',
       '$meta.annotations': { 'kubarium.io/behavior': 'memory=200Mi' },
     },
+    // In a Job, this image's stand-in exits at once.
+    ...servers,
   }),
   'a memory limit without a unit': set(`${web}.resources`, { limits: { memory: '256' } }),
   'runAsNonRoot with an image for root': set('$container.securityContext', { runAsNonRoot: true }),

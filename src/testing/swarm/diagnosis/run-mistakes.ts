@@ -3,7 +3,7 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { type KubeObject, keyOf, resourcePath } from '../../../api/object'
-import { PODS } from '../../../api/resources'
+import { PODS, RESOURCEQUOTAS } from '../../../api/resources'
 import { type Diagnosis, type Entry, entryOf } from '../../../lab/diagnosis/diagnosis'
 import { newClusterDefaults } from '../../../lab/spec/spec'
 import { type Random, randomStream } from '../../../sim/random'
@@ -76,7 +76,7 @@ class MistakesRun {
     this.#awaitOk(updates, 'DG3')
     for (const { isUpdate, healthy, broken } of this.#cases) {
       if (isUpdate) this.#replace(broken.filter((object) => !healthy.includes(object)))
-      else c.apply(broken)
+      else c.apply(this.#prepareNamespace(broken))
     }
     this.#expectStuck()
     onStuck?.(this.#cases, c.cluster.diagnose())
@@ -104,9 +104,20 @@ class MistakesRun {
       for (const entry of entries) this.#assert(entry.state !== 'stuck', rule, one, entry)
   }
 
+  /**
+   * Applies an app's namespace and quota, and returns its other objects. As upstream, a pod that is
+   * created before its quota has a status may go uncounted until the controller's next resync.
+   */
+  #prepareNamespace(app: readonly KubeObject[]): KubeObject[] {
+    const c = this.#c
+    const first = app.filter(({ kind }) => kind === 'Namespace' || kind === 'ResourceQuota')
+    c.apply(first)
+    c.until('the quota is enforced', () => c.list(RESOURCEQUOTAS).every((one) => one.status?.used))
+    return app.filter((object) => !first.includes(object))
+  }
+
   #applyInAnyOrder(one: Case): void {
-    const [namespace, ...objects] = one.healthy
-    this.#c.apply(namespace as KubeObject)
+    const objects = this.#prepareNamespace(one.healthy)
     while (objects.length > 0) {
       const [object] = objects.splice(this.#random.below(objects.length), 1) as [KubeObject]
       // The API server refuses a bare pod whose ServiceAccount doesn't exist yet.

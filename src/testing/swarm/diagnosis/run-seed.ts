@@ -119,6 +119,7 @@ export class DiagnosisRun {
     const text = isCommand ? JSON.stringify(input) : `${input.method} ${input.path}`
     this.#harmed = isCommand && this.#inputs.length === 0 ? machinesOf(input) : undefined
     this.#inputs.push({ time: c.now, text })
+    this.#visits.noteAction(c.cluster.results.report(c.cluster.diagnose()))
     if (isCommand) return void c.inject('swarm.command', () => c.tryPerform(input))
     this.#openRequestCount++
     c.inject('swarm.request', () => c.cluster.send(input)).onDone(() => this.#openRequestCount--)
@@ -190,8 +191,7 @@ export class DiagnosisRun {
     this.#visits.checkTotals(history)
     const result = cluster.results.report(diagnosis)
     this.#results.sample(result, diagnosis)
-    const actionTimes = this.#inputs.map(({ time }) => time)
-    if (result) this.#visits.checkResult(result, actionTimes)
+    if (result) this.#visits.checkResult(result)
     return diagnosis
   }
 }

@@ -91,7 +91,16 @@ it('DG1: the diagnosis names the field of one mistake', () => {
   expect(runMistakes(1, ['a misspelled image']).revisions).toBeGreaterThan(200)
 })
 
-it.each([3, 5, 19])(
+it.each([
+  ['a memory limit that is too low', 5],
+  ['more replicas than the quota allows', 11],
+])('DG1, DG2: the app is broken with %s, and healthy without it, seed %i', (name, seed) => {
+  expect(() => runMistakes(seed, [name])).not.toThrow()
+})
+
+// The last three test the checkers: an incident between two samples, a dead endpoint that few
+// requests reach, and an unbound claim whose pod is gone.
+it.each([3, 5, 19, 7005, 7009, 140043])(
   'DG4–DG9, DG11, DG12: the diagnosis and the results are true after random actions, seed %i',
   (seed) => {
     // A run can end without etcd, and then has no revision to count.
