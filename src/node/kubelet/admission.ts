@@ -1,9 +1,14 @@
 import type { Node, Pod, Taint } from '../../api/generated/core-v1'
 import { hostPortsConflict, hostPortsOf } from '../../api/machinery/host-ports'
 import { matchesNodeAffinity } from '../../api/machinery/node-selector'
-import { mustQuantity, quantityMilliValue, quantityValue } from '../../api/machinery/quantity'
+import {
+  effectiveRequests,
+  type ResourceList,
+  type WholeAmounts,
+  wholeAmountsOf,
+} from '../../api/machinery/pod-total'
+import { mustQuantity, quantityValue } from '../../api/machinery/quantity'
 import { tolerates } from '../../api/machinery/toleration'
-import { containersOf, initContainersOf, isSidecar } from './pod-view'
 
 export interface Rejection {
   readonly reason: string
@@ -26,46 +31,13 @@ function add(a: Requests, b: Requests): Requests {
   }
 }
 
-function max(a: Requests, b: Requests): Requests {
+function requestsOf(amounts: WholeAmounts): Requests {
+  if (amounts.size === 0) return zero
   return {
-    milliCpu: Math.max(a.milliCpu, b.milliCpu),
-    memory: Math.max(a.memory, b.memory),
-    storage: Math.max(a.storage, b.storage),
+    milliCpu: amounts.get('cpu') ?? 0,
+    memory: amounts.get('memory') ?? 0,
+    storage: amounts.get('ephemeral-storage') ?? 0,
   }
-}
-
-type ResourceList = { readonly [name: string]: string | number }
-
-function requestsOf(requests: ResourceList | undefined): Requests {
-  if (!requests) return zero
-  const value = (name: string) => mustQuantity(requests?.[name] ?? '0')
-  return {
-    milliCpu: quantityMilliValue(value('cpu')),
-    memory: quantityValue(value('memory')),
-    storage: quantityValue(value('ephemeral-storage')),
-  }
-}
-
-/**
- * Returns the pod's effective requests, including its overhead. Sidecars add to everything that
- * starts after them; other init containers run one at a time.
- */
-function podRequests(pod: Pod): Requests {
-  let sidecars = zero
-  let inits = zero
-  for (const container of initContainersOf(pod)) {
-    const requests = requestsOf(container.resources?.requests)
-    if (isSidecar(container)) sidecars = add(sidecars, requests)
-    inits = max(inits, isSidecar(container) ? sidecars : add(requests, sidecars))
-  }
-  let mains = sidecars
-  for (const { resources } of containersOf(pod)) {
-    if (resources?.requests) mains = add(mains, requestsOf(resources.requests))
-  }
-  const { overhead, resources } = pod.spec
-  if (mains === zero && inits === zero && !overhead && !resources) return zero
-  const [containers, podLevel] = [max(mains, inits), requestsOf(resources?.requests)]
-  return add(max(containers, podLevel), requestsOf(overhead))
 }
 
 /** The resources and host ports that a pod needs from its node, computed once for admission. */
@@ -76,7 +48,7 @@ export interface Footprint {
 }
 
 export function footprintOf(pod: Pod): Footprint {
-  return { requests: podRequests(pod), hostPorts: pod.spec ? hostPortsOf(pod.spec) : [] }
+  return { requests: requestsOf(effectiveRequests(pod.spec)), hostPorts: hostPortsOf(pod.spec) }
 }
 
 /** Another pod on the same node, as admission sees it. */
@@ -105,7 +77,11 @@ export function admitPod(
   if (requestsNothing && otherPods.length < pods) return checkPredicates(node, pod)
   const others = otherPods.filter((other) => other.isActive).map((other) => other.footprint)
   if (others.length + 1 > pods) return insufficientResource('pods', 1, others.length, pods)
-  const shortage = checkRequests(requestsOf(allocatable), footprint.requests, others)
+  const shortage = checkRequests(
+    requestsOf(wholeAmountsOf(allocatable)),
+    footprint.requests,
+    others,
+  )
   if (shortage) return shortage
   return checkPredicates(node, pod, () =>
     footprint.hostPorts.every((port) =>
@@ -142,7 +118,7 @@ export function checkResize(
   { requests }: Footprint,
   otherPods: readonly OtherPod[],
 ): Rejection | undefined {
-  const available = requestsOf(allocatable)
+  const available = requestsOf(wholeAmountsOf(allocatable))
   for (const [name, field] of [
     ['memory', 'memory'],
     ['cpu', 'milliCpu'],

@@ -1,11 +1,7 @@
 import type { Container, Pod, PodSpec, PodTemplateSpec } from '../../generated/core-v1'
-import { isPodLevelResource } from '../../machinery/pod-resources'
-import {
-  addQuantity,
-  compareQuantity,
-  formatQuantity,
-  mustQuantity,
-} from '../../machinery/quantity'
+import { containerRequests } from '../../machinery/pod-resources'
+import { isPodLevelResource } from '../../machinery/pod-total'
+import { formatQuantity } from '../../machinery/quantity'
 import { fillEmpty, mapField, mapItems, put } from '../copy-on-write'
 import {
   containerDefaults,
@@ -30,8 +26,6 @@ const INIT_CONTAINER_ANNOTATIONS = [
   'pod.beta.kubernetes.io/init-container-statuses',
   'pod.alpha.kubernetes.io/init-container-statuses',
 ]
-
-type ResourceList = Readonly<Record<string, string | number>>
 
 /**
  * Applies the pod spec defaults and those that pods get but templates don't (`SetDefaults_Pod`).
@@ -112,57 +106,13 @@ function podLevelRequestDefaults(spec: PodSpec): PodSpec {
   const { limits, requests } = spec.resources!
   if (!limits || Object.keys(limits).length === 0) return spec
   const out: Record<string, string | number> = { ...requests }
-  const sum = containerRequests(spec)
-  for (const name of Object.keys(sum)) {
-    if (!Object.hasOwn(out, name) && (name === 'cpu' || name === 'memory')) out[name] = sum[name]!
+  for (const [name, sum] of containerRequests(spec)) {
+    if (!Object.hasOwn(out, name) && (name === 'cpu' || name === 'memory'))
+      out[name] = formatQuantity(sum)
   }
   for (const name of Object.keys(limits)) {
     if (!Object.hasOwn(out, name) && isPodLevelResource(name)) out[name] = limits[name]!
   }
   if (Object.keys(out).length === Object.keys(requests ?? {}).length) return spec
   return { ...spec, resources: { ...spec.resources, requests: out } }
-}
-
-/**
- * The total requests of a pod's containers (`AggregateContainerRequests`): the sum of containers
- * and sidecars or, if larger, an init container plus the sidecars that start before it.
- */
-export function containerRequests(spec: PodSpec): ResourceList {
-  const sum: Record<string, string> = {}
-  for (const container of spec.containers ?? []) addResources(sum, container.resources?.requests)
-  const sidecars: Record<string, string> = {}
-  const init: Record<string, string> = {}
-  for (const container of spec.initContainers ?? []) {
-    if (container.restartPolicy === 'Always') {
-      addResources(sum, container.resources?.requests)
-      addResources(sidecars, container.resources?.requests)
-      maxResources(init, sidecars)
-      continue
-    }
-    const needed = { ...sidecars }
-    addResources(needed, container.resources?.requests)
-    maxResources(init, needed)
-  }
-  maxResources(sum, init)
-  return sum
-}
-
-function addResources(total: Record<string, string>, more: ResourceList | undefined): void {
-  for (const name of Object.keys(more ?? {})) {
-    const value = mustQuantity(more![name]!)
-    const before = total[name]
-    total[name] = formatQuantity(
-      before === undefined ? value : addQuantity(mustQuantity(before), value),
-    )
-  }
-}
-
-function maxResources(total: Record<string, string>, floor: ResourceList): void {
-  for (const name of Object.keys(floor)) {
-    const before = total[name]
-    const value = String(floor[name])
-    if (before === undefined || compareQuantity(mustQuantity(before), mustQuantity(value)) < 0) {
-      total[name] = value
-    }
-  }
 }

@@ -10,7 +10,7 @@ import {
   required,
 } from '../../machinery/field'
 import { isQualifiedName } from '../../machinery/names'
-import { isPodLevelResource } from '../../machinery/pod-resources'
+import { isPodLevelResource } from '../../machinery/pod-total'
 import {
   canonicalQuantity,
   compareQuantity,

@@ -8,7 +8,13 @@ import {
   required,
 } from '../../machinery/field'
 import { regexMessage } from '../../machinery/names'
-import { canonicalQuantity, compareQuantity, mustQuantity } from '../../machinery/quantity'
+import { containerRequests } from '../../machinery/pod-resources'
+import {
+  canonicalQuantity,
+  compareQuantity,
+  formatQuantity,
+  mustQuantity,
+} from '../../machinery/quantity'
 import {
   checkDNSLabel,
   checkDNSSubdomain,
@@ -21,7 +27,6 @@ import {
   nameIsDNSSubdomain,
   reportInvalid,
 } from '../checks'
-import { containerRequests } from './defaults'
 import { validateAffinity, validateTolerations, validateTopologySpread } from './validate-affinity'
 import {
   checkImageWhitespace,
@@ -161,11 +166,10 @@ function validateResourceClaims(
 
 function checkPodTotals(spec: PodSpec, path: Path, errors: FieldError[]): void {
   const { requests, limits } = spec.resources!
-  const sum = containerRequests(spec)
-  for (const name of Object.keys(sum)) {
+  for (const [name, sum] of containerRequests(spec)) {
     const allowed = requests?.[name] ?? '0'
-    if (compareQuantity(mustQuantity(sum[name]!), mustQuantity(allowed)) <= 0) continue
-    const detail = `must be greater than or equal to aggregate container requests of ${sum[name]}`
+    if (compareQuantity(sum, mustQuantity(allowed)) <= 0) continue
+    const detail = `must be greater than or equal to aggregate container requests of ${formatQuantity(sum)}`
     errors.push(invalid(path.child('requests').key(name), canonicalQuantity(allowed), detail))
   }
   spec.containers?.forEach((container, i) => {

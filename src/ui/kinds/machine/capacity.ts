@@ -1,5 +1,6 @@
 import type { Node, Pod } from '../../../api/generated/core-v1'
 import { isPodTerminal } from '../../../api/machinery/pod-phase'
+import { effectiveRequests } from '../../../api/machinery/pod-total'
 import { parseQuantity, quantityMilliValue, quantityValue } from '../../../api/machinery/quantity'
 
 /** The CPU and memory that pods request on a node, with the node's allocatable totals. */
@@ -34,13 +35,11 @@ export function amountsOf(amounts: Amounts): Amount {
   )
 }
 
-function combine(a: Amount, b: Amount, of: (a: number, b: number) => number): Amount {
-  const result: { [resource: string]: number } = { ...a }
-  for (const [name, value] of Object.entries(b)) result[name] = of(result[name] ?? 0, value)
-  return result
+function sumOf(a: Amount, b: Amount): Amount {
+  const sum: { [resource: string]: number } = { ...a }
+  for (const [name, value] of Object.entries(b)) sum[name] = (sum[name] ?? 0) + value
+  return sum
 }
-
-const add = (a: number, b: number) => a + b
 
 /**
  * Caches each Pod's total requests, keyed weakly by the Pod. Without this cache, summing 3,000 pods
@@ -48,37 +47,13 @@ const add = (a: number, b: number) => a + b
  */
 const podRequestsCache = new WeakMap<Pod, Amount>()
 
-/**
- * Returns a pod's effective requests, like upstream's `resource.PodRequests`: the sum of its
- * containers and sidecars or the peak during initialization, whichever is larger, plus the
- * overhead. A pod-level request replaces that of the containers.
- */
 export function podRequests(pod: Pod): Amount {
   let found = podRequestsCache.get(pod)
   if (!found) {
-    found = totalOf(pod)
+    found = Object.fromEntries(effectiveRequests(pod.spec))
     podRequestsCache.set(pod, found)
   }
   return found
-}
-
-function totalOf({ spec }: Pod): Amount {
-  let sum: Amount = {}
-  for (const { resources } of spec?.containers ?? []) {
-    sum = combine(sum, amountsOf(resources?.requests), add)
-  }
-  let sidecars: Amount = {}
-  let peak: Amount = {}
-  for (const { resources, restartPolicy } of spec?.initContainers ?? []) {
-    const requests = amountsOf(resources?.requests)
-    const during = combine(requests, sidecars, add)
-    peak = combine(peak, during, Math.max)
-    if (restartPolicy !== 'Always') continue
-    sum = combine(sum, requests, add)
-    sidecars = during
-  }
-  const effective = { ...combine(sum, peak, Math.max), ...amountsOf(spec?.resources?.requests) }
-  return combine(effective, amountsOf(spec?.overhead), add)
 }
 
 /**
@@ -94,7 +69,7 @@ export interface NodeAllocation {
 export function allocationOf(node: Node | undefined, pods: readonly Pod[]): NodeAllocation {
   const running = pods.filter((pod) => !isPodTerminal(pod))
   const allocatable = amountsOf(node?.status?.allocatable)
-  const requested = running.reduce<Amount>((sum, pod) => combine(sum, podRequests(pod), add), {})
+  const requested = running.map(podRequests).reduce(sumOf, {})
   return { allocatable, requested, pods: running.length, podsMax: allocatable.pods ?? 0 }
 }
 
