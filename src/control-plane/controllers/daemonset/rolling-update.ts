@@ -2,7 +2,7 @@
 // pkg/controller/daemon.
 import type { DaemonSet } from '../../../api/generated/apps-v1'
 import type { Pod } from '../../../api/generated/core-v1'
-import { type IntOrString, scaledValue } from '../../../api/machinery/int-or-string'
+import { daemonFenceposts } from '../../../api/machinery/fenceposts'
 import { isPodAvailable } from '../pod-state'
 import { type DaemonView, isNotDeleted, isPodUpdated, placement } from './plan'
 
@@ -15,22 +15,10 @@ export interface UpdatePlan {
   readonly create: readonly string[]
 }
 
-function resolveBound(
-  ds: DaemonSet,
-  bound: 'maxSurge' | 'maxUnavailable',
-  total: number,
-  fallback: number,
-): number {
-  const { type, rollingUpdate } = ds.spec.updateStrategy ?? {}
-  if (type === 'OnDelete') return 0
-  const value: IntOrString = rollingUpdate?.[bound] ?? fallback
-  return scaledValue(value, total, 'up') ?? 0
-}
-
 /**
  * Whether the DaemonSet's `maxSurge` lets a node run an old and an updated pod at the same time.
  */
-export const allowsSurge = (ds: DaemonSet): boolean => resolveBound(ds, 'maxSurge', 1, 0) > 0
+export const allowsSurge = (ds: DaemonSet): boolean => daemonFenceposts(ds, 1).surge > 0
 
 /** The old pod and the updated pod of one node. Either may be missing. */
 interface NodePods {
@@ -53,9 +41,8 @@ export function planRollingUpdate(view: DaemonView): UpdatePlan {
   const nodeNames = new Set([...pods.keys(), ...eligibleNodes])
   const pairs = [...nodeNames].map((node) => podsOnNode(view, node))
   const total = settled.pods + eligibleNodes.length
-  const surge = resolveBound(ds, 'maxSurge', total, 0)
+  const { surge, unavailable } = daemonFenceposts(ds, total)
   if (surge > 0) return planWithSurge(view, pairs, surge, eligibleNodes)
-  const unavailable = Math.max(1, resolveBound(ds, 'maxUnavailable', total, 1))
   return { remove: planWithoutSurge(view, pairs, unavailable), create: [] }
 }
 

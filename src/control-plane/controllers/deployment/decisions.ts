@@ -1,5 +1,6 @@
 // Explains the Deployment controller's writes to ReplicaSets, for the cause record.
 import type { Deployment, DeploymentStatus, ReplicaSet } from '../../../api/generated/apps-v1'
+import { fenceposts } from '../../../api/machinery/fenceposts'
 import { lossKey, specCause, stepObject } from '../../../client/causes'
 import {
   causeOf,
@@ -18,7 +19,6 @@ import {
   activeSets,
   availableReplicas,
   desiredReplicas,
-  fenceposts,
   isRollingUpdate,
   maxUnavailable,
   replicasOf,

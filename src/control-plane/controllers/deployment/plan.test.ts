@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { Deployment, DeploymentSpec, ReplicaSet } from '../../../api/generated/apps-v1'
+import { fenceposts } from '../../../api/machinery/fenceposts'
 import { parseTime } from '../../../api/machinery/time'
 import { newReplicaSetAnnotations, revisionOf } from './annotations'
-import { fenceposts, planCleanup, planRollingUpdate, planScaling, splitReplicaSets } from './plan'
+import { planCleanup, planRollingUpdate, planScaling, splitReplicaSets } from './plan'
 import { rolloutStatus, untilDeadline } from './status'
 
 const template = (image: string, hash?: string) => ({

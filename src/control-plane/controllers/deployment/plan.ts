@@ -2,7 +2,7 @@
 // `reconcileOldReplicaSets`, `scale` and `cleanupDeployment`.
 import type { Deployment, ReplicaSet } from '../../../api/generated/apps-v1'
 import type { PodTemplateSpec } from '../../../api/generated/core-v1'
-import { type IntOrString, scaledValue } from '../../../api/machinery/int-or-string'
+import { fenceposts } from '../../../api/machinery/fenceposts'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { annotatedDesiredReplicas, annotatedMaxReplicas, templateHashLabel } from './annotations'
 
@@ -28,27 +28,6 @@ export const readyReplicas = (sets: readonly ReplicaSet[]): number =>
   sum(sets, (rs) => rs.status?.readyReplicas ?? 0)
 export const activeSets = (sets: readonly ReplicaSet[]): readonly ReplicaSet[] =>
   sets.filter((rs) => replicasOf(rs) > 0)
-
-/**
- * Resolves `maxSurge` and `maxUnavailable` to pod counts, like upstream's `ResolveFenceposts`.
- * Percentages round up for surge and down for unavailable. If both are 0, one pod may be
- * unavailable.
- */
-export function fenceposts(d: Deployment): {
-  readonly surge: number
-  readonly unavailable: number
-} {
-  if (!isRollingUpdate(d)) return { surge: 0, unavailable: 0 }
-  const desired = desiredReplicas(d)
-  const { maxSurge = '25%', maxUnavailable = '25%' } = d.spec.strategy?.rollingUpdate ?? {}
-  const surge = scaled(maxSurge, desired, 'up')
-  const unavailable = scaled(maxUnavailable, desired, 'down')
-  if (surge === 0 && unavailable === 0) return { surge: 0, unavailable: 1 }
-  return { surge, unavailable }
-}
-
-const scaled = (value: IntOrString, total: number, round: 'up' | 'down'): number =>
-  scaledValue(value, total, round) ?? 0
 
 /** Returns the Deployment's resolved `maxUnavailable`, capped at its desired replicas. */
 export function maxUnavailable(d: Deployment): number {
@@ -102,8 +81,7 @@ export function newReplicaSetSize(
 ): number {
   const desired = desiredReplicas(d)
   if (!isRollingUpdate(d)) return desired
-  const { maxSurge = '25%' } = d.spec.strategy?.rollingUpdate ?? {}
-  const allowance = desired + scaled(maxSurge, desired, 'up') - totalReplicas(all)
+  const allowance = desired + fenceposts(d).surge - totalReplicas(all)
   if (allowance <= 0) return current
   return current + Math.min(allowance, desired - current)
 }

@@ -1,5 +1,6 @@
 import type { Deployment, DeploymentStatus, ReplicaSet } from '../../../api/generated/apps-v1'
 import type { Pod } from '../../../api/generated/core-v1'
+import { fenceposts } from '../../../api/machinery/fenceposts'
 import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { controllerOf } from '../../../api/object'
@@ -36,7 +37,6 @@ import {
   activeSets,
   actualReplicas,
   desiredReplicas,
-  fenceposts,
   isScalingEvent,
   newReplicaSetSize,
   planCleanup,

@@ -180,8 +180,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a rolling update ignores the existing pods',
     file: 'control-plane/controllers/deployment/plan.ts',
-    replace: "const allowance = desired + scaled(maxSurge, desired, 'up') - totalReplicas(all)",
-    by: "const allowance = desired + scaled(maxSurge, desired, 'up') - 0 * all.length",
+    replace: 'const allowance = desired + fenceposts(d).surge - totalReplicas(all)',
+    by: 'const allowance = desired + fenceposts(d).surge - 0 * all.length',
     suite: workload,
     expectedFailure: /CM3|at most 4 pods are not terminating/,
   },

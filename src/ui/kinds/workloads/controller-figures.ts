@@ -6,7 +6,7 @@ import type { Job } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
 import { isReady } from '../../../api/machinery/conditions'
-import { scaledValue } from '../../../api/machinery/int-or-string'
+import { daemonFenceposts, fenceposts } from '../../../api/machinery/fenceposts'
 import type { KubeObject } from '../../../api/object'
 import type { ControllerPart } from '../../../lab/lessons/mark'
 import type { LabState } from '../../../lab/state'
@@ -15,7 +15,6 @@ import { statusWithoutRelated } from '../built-in-kinds'
 import { isActive } from '../cluster/reconcilers'
 import type { FieldFigure, Meter } from '../field-figure'
 import { metricValueText } from '../load/autoscaler-metric'
-import { fenceposts } from './deployment'
 import { cronJobFigure, jobFigure } from './job-figures'
 
 export interface FigureFacts {
@@ -136,23 +135,23 @@ function deploymentStrategy(deployment: Deployment, { pods }: FigureFacts): Fiel
     const sentence = 'In a rollout, all old pods end before the first new one is created.'
     return { ...title, meters: [share('Available', available, desired), updated], sentence }
   }
-  const { surge, unavailable } = fenceposts(deployment, desired)
+  const { surge, unavailable } = fenceposts(deployment)
   const maxSurge = [rollingUpdate.maxSurge ?? '25%', surge] as const
   const maxUnavailable = [rollingUpdate.maxUnavailable ?? '25%', unavailable] as const
   const bounds = rolloutMeters({ desired, available, maxSurge, maxUnavailable }, pods)
   return { ...title, meters: [...bounds, updated], sentence: BOUNDS_RULE }
 }
 
-function daemonSetStrategy({ spec, status }: DaemonSet, { pods }: FigureFacts): FieldFigure {
+function daemonSetStrategy(set: DaemonSet, { pods }: FigureFacts): FieldFigure {
+  const { spec, status } = set
   const { type = 'RollingUpdate', rollingUpdate = {} } = spec.updateStrategy ?? {}
   const { desiredNumberScheduled: desired = 0, numberAvailable: available = 0 } = status ?? {}
   const updated = share(UPDATED, status?.updatedNumberScheduled ?? 0, desired)
   const title = { field: 'updateStrategy', value: type }
   if (type === 'OnDelete') return { ...title, meters: [updated], sentence: ON_DELETE_RULE }
-  // Unlike a Deployment's, both percentages are rounded up.
-  const bound = (value: string | number) => [value, scaledValue(value, desired, 'up') ?? 0] as const
-  const maxSurge = bound(rollingUpdate.maxSurge ?? 0)
-  const maxUnavailable = bound(rollingUpdate.maxUnavailable ?? 1)
+  const { surge, unavailable } = daemonFenceposts(set, desired)
+  const maxSurge = [rollingUpdate.maxSurge ?? 0, surge] as const
+  const maxUnavailable = [rollingUpdate.maxUnavailable ?? 1, unavailable] as const
   const bounds = rolloutMeters({ desired, available, maxSurge, maxUnavailable }, pods)
   return { ...title, meters: [...bounds, updated], sentence: BOUNDS_RULE }
 }

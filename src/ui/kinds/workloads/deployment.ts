@@ -1,5 +1,5 @@
 import type { Deployment, ReplicaSet } from '../../../api/generated/apps-v1'
-import { scaledValue } from '../../../api/machinery/int-or-string'
+import { fenceposts } from '../../../api/machinery/fenceposts'
 import { keyOf } from '../../../api/object'
 import { REPLICASETS } from '../../../api/resources'
 import type { LabState } from '../../../lab/state'
@@ -163,17 +163,6 @@ function total(sets: readonly ReplicaSet[], of: (set: ReplicaSet) => number): nu
   return sets.reduce((sum, set) => sum + of(set), 0)
 }
 
-/**
- * Resolves `maxSurge` and `maxUnavailable` to pod counts, like the Deployment controller's
- * `ResolveFenceposts`.
- */
-export function fenceposts({ spec }: Deployment, desired: number) {
-  const { maxSurge = '25%', maxUnavailable = '25%' } = spec?.strategy?.rollingUpdate ?? {}
-  const surge = scaledValue(maxSurge, desired, 'up') ?? 0
-  const unavailable = scaledValue(maxUnavailable, desired, 'down') ?? 0
-  return { surge, unavailable: surge === 0 && unavailable === 0 ? 1 : unavailable }
-}
-
 /** Predicts the Deployment controller's next step, using the arithmetic of its `rolloutRolling`. */
 function nextSteps(deployment: Deployment, { owned }: RelatedObjects): readonly string[] {
   const desired = deployment.spec?.replicas ?? 1
@@ -220,7 +209,7 @@ function rolloutStep(deployment: Deployment, { sets, current, old }: Rollout): s
     return `The Deployment controller deletes all pods of ${oldest}, then creates ${formatCount(desired, 'pod')} of ${newest}.`
   }
   const size = sizeOf(current)
-  const { surge, unavailable } = fenceposts(deployment, desired)
+  const { surge, unavailable } = fenceposts(deployment)
   const more = Math.min(desired + surge - total(sets, sizeOf), desired - size)
   if (more > 0) {
     return `The Deployment controller creates ${formatCount(more, 'more pod')} of ${newest}. As they become available, it deletes pods of ${oldest}.`
