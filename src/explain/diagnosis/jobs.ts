@@ -4,6 +4,7 @@ import { parseZonedSchedule } from '../../api/cron/zoned-schedule'
 import type { CronJob, Job } from '../../api/generated/batch-v1'
 import type { Pod } from '../../api/generated/core-v1'
 import { findCondition, hasCondition } from '../../api/machinery/conditions'
+import { desiredActive } from '../../api/machinery/job-goal'
 import { containerStatusesOf } from '../../api/machinery/pod-containers'
 import { isPodActive, isPodTerminal } from '../../api/machinery/pod-phase'
 import { keyOf } from '../../api/object'
@@ -27,22 +28,18 @@ import {
 const firstRunWaitMax = minutes(10)
 
 export function jobVerdict(context: DiagnosisContext, job: Job): WorkloadVerdict {
-  const { completions, parallelism = 1, suspend } = job.spec
   const pods = context.objects.podsOf(job)
   const findings = pods.filter(isPodActive).map((pod) => examinePod(context, pod))
   const failure = ['Failed', 'FailureTarget']
     .map((type) => findCondition(job, type))
     .find((one) => one?.status === 'True')
   const succeeded = job.status?.succeeded ?? 0
-  const left =
-    completions === undefined
-      ? succeeded > 0
-        ? findings.length
-        : parallelism
-      : completions - succeeded
   const isOver =
-    suspend || failure || hasCondition(job, 'Complete') || hasCondition(job, 'SuccessCriteriaMet')
-  const wanted = isOver ? 0 : Math.max(0, Math.min(parallelism, left))
+    job.spec.suspend ||
+    failure ||
+    hasCondition(job, 'Complete') ||
+    hasCondition(job, 'SuccessCriteriaMet')
+  const wanted = isOver ? 0 : desiredActive(job.spec, succeeded, findings.length)
   const counts = countsOf(wanted, findings)
   if (isOver && !failure) return { ...ok, counts }
   const last = pods

@@ -5,6 +5,7 @@ import type { Deployment, StatefulSet } from '../../api/generated/apps-v1'
 import type { Job } from '../../api/generated/batch-v1'
 import type { Namespace, Node, Pod } from '../../api/generated/core-v1'
 import { findCondition, hasCondition } from '../../api/machinery/conditions'
+import { isWorkQueue, successesNeeded } from '../../api/machinery/job-goal'
 import { isPodTerminal } from '../../api/machinery/pod-phase'
 import { parseTime } from '../../api/machinery/time'
 import { controllerOf, type KubeObject, keyOf } from '../../api/object'
@@ -69,8 +70,10 @@ const isHelmRollback = ({ release }: ActionGroup) => release?.status === 'pendin
 const isBatch = ({ kind }: KubeObject) => kind === 'Job' || kind === 'CronJob'
 
 export function jobText({ metadata, spec, status }: Job): string {
-  const wanted = formatCount(spec.completions ?? spec.parallelism ?? 1, 'pod')
-  return `Job ${metadata.name} has ${status?.succeeded ?? 0} of ${wanted} done.`
+  const [done, needed] = [status?.succeeded ?? 0, successesNeeded(spec)]
+  return isWorkQueue(spec)
+    ? `Job ${metadata.name} has ${formatCount(done, 'pod')} done, and needs at least ${needed}.`
+    : `Job ${metadata.name} has ${done} of ${formatCount(needed, 'pod')} done.`
 }
 
 /** When a Job or a pod succeeded, as a timestamp. Undefined if it hasn't. */

@@ -1,6 +1,7 @@
 // Explains why the Job controller creates and deletes pods, for the cause record.
 import type { Job } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
+import { desiredActive } from '../../../api/machinery/job-goal'
 import { isPodActive } from '../../../api/machinery/pod-phase'
 import { stepObject } from '../../../client/causes'
 import {
@@ -17,11 +18,11 @@ import { type Cause, mergeCauses, type Rule } from '../../../sim/causes'
 import type { ProcessEnv } from '../../../sim/process'
 import { type PodLoss, podLosses, type Vacancy, vacancies } from '../missing-pods'
 import { indexOf, isIndexed } from './indexes'
-import { conditionOf, desiredActive, type FinishCondition, type JobProgress } from './plan'
+import { conditionOf, type FinishCondition, type JobProgress } from './plan'
 
 const actor = 'job-controller'
 
-const sizeOf = (job: Job): number => desiredActive(job, 0, 0)
+const sizeOf = (job: Job): number => desiredActive(job.spec, 0, 0)
 const hasSucceeded = (pod: Pod): boolean => pod.status.phase === 'Succeeded'
 
 export class JobDecisions {
@@ -127,7 +128,7 @@ function paceRule({ metadata, spec: { completions = 1, parallelism = 1 } }: Job)
 }
 
 function describeCounts(job: Job, { active, succeeded }: JobProgress): string {
-  const desired = desiredActive(job, succeeded, active.length)
+  const desired = desiredActive(job.spec, succeeded, active.length)
   return `wanted ${formatPods(desired)} running and saw ${active.length}`
 }
 

@@ -1,11 +1,12 @@
 import type { Job } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
+import { desiredActive } from '../../../api/machinery/job-goal'
 import type { Micros } from '../../../sim/time'
 import { isPodTerminating } from '../pod-state'
 import { type BackoffRecord, backoffLeft, podFinishTime } from './backoff'
 import { earlierFailures } from './index-failures'
 import { freeIndexes, indexesOf, isIndexed, joinIndexes } from './indexes'
-import { desiredActive, type JobProgress, onlyReplacesFailedPods } from './plan'
+import { type JobProgress, onlyReplacesFailedPods } from './plan'
 import { indexedJobPod, jobPod } from './pod-template'
 import { surplusPods } from './surplus'
 
@@ -33,7 +34,7 @@ export function planPods(
   wall: Micros,
 ): PodPlan {
   const { active, succeeded, terminating } = progress
-  const desired = desiredActive(job, succeeded, active.length)
+  const desired = desiredActive(job.spec, succeeded, active.length)
   const surplus = surplusPods(job, active, Math.max(0, active.length - desired))
   if (surplus.length > 0) return { ...emptyPlan, remove: surplus.slice(0, podsPerSyncMax) }
   const missing = desired - active.length - (onlyReplacesFailedPods(job) ? terminating : 0)

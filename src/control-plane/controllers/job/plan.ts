@@ -3,6 +3,7 @@
 import type { Job, JobCondition, JobStatus } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
+import { successesNeeded } from '../../../api/machinery/job-goal'
 import { isPodActive } from '../../../api/machinery/pod-phase'
 import { parseTime } from '../../../api/machinery/time'
 import { type Micros, seconds } from '../../../sim/time'
@@ -206,9 +207,7 @@ export function completionOf(
   succeeded: number,
   active: number,
 ): FinishCondition | undefined {
-  const { completions } = job.spec
-  const isDone = completions === undefined ? succeeded > 0 : succeeded >= completions
-  if (!isDone || active > 0) return undefined
+  if (succeeded < successesNeeded(job.spec) || active > 0) return undefined
   const message = 'Reached expected number of succeeded pods'
   return { type: 'Complete', reason: 'CompletionsReached', message }
 }
@@ -241,14 +240,6 @@ export function untilDeadline(job: Job, wall: Micros): Micros | undefined {
   const started = parseTime(job.status?.startTime ?? '')
   if (activeDeadlineSeconds === undefined || suspend || started === undefined) return undefined
   return started + seconds(activeDeadlineSeconds) - wall
-}
-
-/** Returns the number of pods that the Job should currently have running. */
-export function desiredActive(job: Job, succeeded: number, active: number): number {
-  if (job.spec.suspend) return 0
-  const { parallelism = 1, completions } = job.spec
-  if (completions === undefined) return succeeded > 0 ? active : parallelism
-  return Math.max(0, Math.min(parallelism, completions - succeeded))
 }
 
 /**

@@ -7,6 +7,7 @@ import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling
 import type { CronJob, Job } from '../../../api/generated/batch-v1'
 import type { Node, PersistentVolumeClaim, Pod } from '../../../api/generated/core-v1'
 import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
+import { successesNeeded } from '../../../api/machinery/job-goal'
 import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import type { KubeObject } from '../../../api/object'
@@ -139,7 +140,8 @@ function deploymentState(deployment: Deployment, session: Session): ComparedStat
 }
 
 function jobState(job: Job, session: Session): ComparedState {
-  const { completions = 1, parallelism = 1, suspend } = job.spec
+  const { parallelism = 1, suspend } = job.spec
+  const completions = successesNeeded(job.spec)
   const pods = podsOf(session, job)
   const present = pods.filter(({ status }) => status.phase === 'Succeeded').length
   // The status also counts the pods that have been deleted since they succeeded.

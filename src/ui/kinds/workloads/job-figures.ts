@@ -1,6 +1,7 @@
 // What a Job's counts and a CronJob's fields do at present.
 import type { CronJob, Job, JobSpec } from '../../../api/generated/batch-v1'
 import type { Pod } from '../../../api/generated/core-v1'
+import { successesNeeded } from '../../../api/machinery/job-goal'
 import { controllerOf } from '../../../api/object'
 import type { LabState } from '../../../lab/state'
 import { countdownText, durationText } from '../../base/time'
@@ -44,7 +45,8 @@ function failureMeter(spec: JobSpec, job: Job | undefined, pods: readonly Pod[])
 }
 
 function jobMeters(spec: JobSpec, job: Job | undefined, pods: readonly Pod[]): readonly Meter[] {
-  const { completions = 1, parallelism = 1 } = spec
+  const { parallelism = 1 } = spec
+  const completions = successesNeeded(spec)
   const [done, active] = [job?.status?.succeeded ?? 0, pods.filter(isActive).length]
   return [
     {
@@ -70,7 +72,8 @@ export function jobFigure(object: Job | CronJob, field: string, facts: Facts): F
   const spec = 'jobTemplate' in object.spec ? object.spec.jobTemplate.spec! : object.spec
   const job = object.kind === 'CronJob' ? facts.jobs.at(-1) : (object as Job)
   const pods = facts.pods.filter((pod) => controllerOf(pod)?.uid === job?.metadata.uid)
-  const { completions = 1, parallelism = 1, backoffLimit = 6 } = spec
+  const { parallelism = 1, backoffLimit = 6 } = spec
+  const completions = successesNeeded(spec)
   const failure = countsRestarts(spec)
     ? `after ${formatCount(Math.max(1, backoffLimit), 'restart')} of its containers`
     : `after ${formatCount(backoffLimit + 1, 'failed pod')}`

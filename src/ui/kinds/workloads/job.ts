@@ -1,4 +1,5 @@
 import type { Job } from '../../../api/generated/batch-v1'
+import { desiredActive, isWorkQueue, successesNeeded } from '../../../api/machinery/job-goal'
 import { JOBS } from '../../../api/resources'
 import type { LabState } from '../../../lab/state'
 import { clockText, microsOf, SECOND } from '../../base/time'
@@ -12,9 +13,10 @@ export const job = {
   status: statusOf,
   next: nextSteps,
   comparison: comparisonOf,
-  progress: (object) => ({
-    done: object.status?.succeeded ?? 0,
-    desired: successesNeeded(object),
+  progress: ({ spec, status }) => ({
+    // More pods of a work queue may succeed than it needs.
+    done: Math.min(status?.succeeded ?? 0, successesNeeded(spec)),
+    desired: successesNeeded(spec),
     label: 'succeeded',
   }),
   conditions: {
@@ -40,24 +42,12 @@ export const job = {
   timers: timersOf,
 } satisfies Kind<Job>
 
-/**
- * Returns whether a Job is a work queue: it has `parallelism` but no `completions`, so one
- * successful pod is enough.
- */
-function isWorkQueue({ spec }: Job): boolean {
-  return spec?.completions === undefined && spec?.parallelism !== undefined
-}
-
-function successesNeeded({ spec }: Job): number {
-  return spec?.completions ?? 1
-}
-
 /** Formats a Job's successes: `2 of 5 succeeded`, or `3 succeeded (1 needed)` for a work queue. */
 function succeededText(object: Job): string {
   const succeeded = object.status?.succeeded ?? 0
-  return isWorkQueue(object)
+  return isWorkQueue(object.spec)
     ? `${succeeded} succeeded (1 needed)`
-    : `${succeeded} of ${successesNeeded(object)} succeeded`
+    : `${succeeded} of ${successesNeeded(object.spec)} succeeded`
 }
 
 function statusOf(object: Job, { epochMs }: RelatedObjects): Status {
@@ -102,32 +92,23 @@ function limitText({ spec }: Job): string {
 function comparisonOf(object: Job): readonly Comparison[] {
   const { spec, status } = object
   const { succeeded = 0, active = 0, failed = 0 } = status ?? {}
-  const needed = successesNeeded(object)
+  const needed = successesNeeded(object.spec)
   const finishedCondition = trueCondition(object, 'Complete') ?? trueCondition(object, 'Failed')
   const isDone = succeeded >= needed || trueCondition(object, 'Complete') !== undefined
   const rows: Comparison[] = [
     {
       label: 'Succeeded',
-      desired: isWorkQueue(object) ? 'at least 1' : String(needed),
+      desired: isWorkQueue(object.spec) ? 'at least 1' : String(needed),
       observed: String(succeeded),
       matches: isDone,
     },
-    finishedCondition || isWorkQueue(object)
+    finishedCondition || isWorkQueue(object.spec)
       ? limitRow('Running', finishedCondition ? '0' : `up to ${spec?.parallelism ?? 1}`, active)
-      : equalityRow('Running', desiredActivePods(object), active),
+      : equalityRow('Running', desiredActive(object.spec, succeeded, active), active),
   ]
   const perIndex = spec?.backoffLimitPerIndex
   const limit = perIndex === undefined ? `${spec?.backoffLimit ?? 6}` : `${perIndex} per index`
   return [...rows, limitRow('Failed', `up to ${limit}`, failed)]
-}
-
-/** Returns how many of a Job's pods should be running now. */
-function desiredActivePods(object: Job): number {
-  const { parallelism = 1, suspend } = object.spec ?? {}
-  if (suspend) return 0
-  const { succeeded = 0, active = 0 } = object.status ?? {}
-  if (isWorkQueue(object)) return succeeded > 0 ? active : parallelism
-  return Math.max(0, Math.min(parallelism, successesNeeded(object) - succeeded))
 }
 
 function nextSteps(object: Job): readonly string[] {
@@ -135,7 +116,7 @@ function nextSteps(object: Job): readonly string[] {
   if (finishedCondition) return ['Nothing. The Job has finished.']
   if (object.spec?.suspend) return ['No pods until you resume it.']
   const { succeeded = 0, active = 0 } = object.status ?? {}
-  const left = successesNeeded(object) - succeeded
+  const left = successesNeeded(object.spec) - succeeded
   if (left <= 0) {
     return active > 0
       ? [
@@ -144,7 +125,7 @@ function nextSteps(object: Job): readonly string[] {
       : ['The Job controller marks the Job as complete.']
   }
   if (object.spec?.parallelism === 0) return ['No pods while its parallelism is 0.']
-  const more = desiredActivePods(object) - active
+  const more = desiredActive(object.spec, succeeded, active) - active
   if (more > 0) {
     const pause = object.status?.failed ? ', after a back-off because pods failed' : ''
     return [`The Job controller creates ${formatCount(more, 'more pod')}${pause}.`]
