@@ -6,7 +6,7 @@ import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import { taintText, untoleratedTaints } from '../../../api/machinery/toleration'
 import type { SchedulingDecision } from '../../../lab/inspections/inspection'
 import { formatList } from '../../base/words'
-import { amountText } from '../machine/capacity'
+import { amountText } from '../machine/allocation'
 
 /** The changes that would let a pod fit on a group of nodes, given the current cluster state. */
 export interface NeededChange {

@@ -4,7 +4,8 @@ import type { SchedulingDecision } from '../../../../lab/inspections/inspection'
 import { groupBy } from '../../../../std/group-by'
 import { compareNaturally } from '../../../../std/natural-order'
 import { formatCount } from '../../../base/words'
-import { amountText, podRequests } from '../../../kinds/machine/capacity'
+import { amountText } from '../../../kinds/machine/allocation'
+import { podRequests } from '../../../kinds/machine/capacity'
 
 const ROWS_MAX = 5
 
