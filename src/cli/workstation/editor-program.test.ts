@@ -45,7 +45,7 @@ it('the shell continues when the file is saved', () => {
     shared: 'notes.yaml',
     line: 3,
   })
-  expect(terminalOutput()).toContain('notes.yaml is open in the editor.')
+  expect(terminalOutput()).toContain('Save in the editor. Ctrl+C discards.')
   save(id, 'tea: gr\u00fcn')
   expect(frames).toContainEqual({ type: 'mode', isRaw: false })
   expect(terminalOutput()).toContain('tea: gr\xc3\xbcn\r\n~ $ ')

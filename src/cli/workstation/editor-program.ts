@@ -116,10 +116,8 @@ function* edit(
 ): Task<string | undefined> {
   const terminal = process.terminal as Terminal
   const wasRaw = terminal.isRaw
-  const name = request.path.slice(request.path.lastIndexOf('/') + 1)
-  const hint = `${name} is open in the editor. Save it there, or press Ctrl+C to discard.`
-  // Truncate the "open in the editor" message to one terminal row, so that it can be erased
-  // afterwards.
+  const hint = 'Save in the editor. Ctrl+C discards.'
+  // The hint must fit in one terminal row, so that it can be erased afterwards.
   yield* process.print(`\x1b[2m${hint.slice(0, terminal.columns - 1)}\x1b[0m`)
   terminal.isRaw = true
   const open = bridge.open(request)
