@@ -59,6 +59,11 @@ test('going back replays the run in a second worker', async ({ page }) => {
 
     await page.keyboard.press('b')
     await expect(page.getByTestId('rewind')).toBeVisible()
+    await playground.act(playground.machine('worker-1'), 'Power off')
+    await expect(playground.machine('worker-1')).toHaveAttribute('data-power', 'off')
+    const warning = page.waitForEvent('dialog').then((dialog) => dialog.dismiss())
+    await page.close({ runBeforeUnload: true })
+    await warning
     await page.getByRole('button', { name: 'Continue from here' }).click()
     await expect(page.getByTestId('rewind')).toHaveCount(0)
   })

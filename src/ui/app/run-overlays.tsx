@@ -1,6 +1,7 @@
 import { Suspense, useEffect } from 'react'
 import { lazyComponent } from '../base/loading/lazy-component'
 import { servedWorkshops } from '../lessons/workshop/served'
+import { guardChangedPast } from '../runs/changed-past'
 import { openKubectlBridge } from '../session/engine/kubectl-bridge'
 import { usePage, useSession } from '../session/owners/contexts'
 import { dialogStore, HOMEWORK_DIALOGS } from '../session/view/ui-state'
@@ -22,6 +23,7 @@ export function RunOverlays() {
   const session = useSession()
   useEffect(() => openKubectlBridge(session), [session])
   useEffect(() => whenUp(session, () => registerServiceWorker(page)), [session])
+  useEffect(() => guardChangedPast(session.page.run), [session])
   useLessonLinks()
   return (
     <>

@@ -2,7 +2,6 @@
 import type { RecordingPlan } from '../../../lab/runs/moment'
 import { type Input, isSpeed, type RunHistory } from '../../../lab/runs/run'
 import type { ClusterSpec } from '../../../lab/spec/spec'
-import type { ActionId } from '../../../sim/actions'
 import type { Speed } from '../engine/clock-mode'
 import { openSession } from '../open-session'
 import type { Run } from '../owners/run'
@@ -13,7 +12,6 @@ import { spoilersStore } from '../teaching/spoilers'
 import { storyStore } from '../teaching/story-state'
 import { restoreDirection } from '../view/direction-state'
 import { notify } from '../view/ui-state'
-import { whatIfStore } from '../work/what-if'
 import { flushRun } from './persist-run'
 import { claimNewRunId } from './tab-run'
 import { waitForReplay } from './wait-for-replay'
@@ -23,15 +21,13 @@ interface RewindState {
   readonly moment?: number | undefined
   /** Whether the rewind shows another person's cluster, from which the run can't continue. */
   readonly isForeign?: boolean
-  /** The latest action that the earlier moment shares with the present. Later ones aren't stored. */
-  readonly sharedAction: ActionId
   /** The speed at which the present resumes. */
   readonly speed: Speed
   /** The session that replays the run in the background, and its end. Undefined if there is none. */
   readonly replay?: { readonly session: Session; readonly until: number } | undefined
 }
 
-export const rewindStore = runStore<RewindState>(() => ({ speed: 0, sharedAction: 0 }))
+export const rewindStore = runStore<RewindState>(() => ({ speed: 0 }))
 
 /** Shows the cluster as it was at `time`, in virtual microseconds. */
 export async function goBack(run: Run, time: number): Promise<void> {
@@ -97,22 +93,8 @@ export function beginRewind(run: Run, session: Session, resumeSpeed: Speed = 0):
     void flushRun(run.page)
     rewindStore(run).setState({ speed: resumeSpeed })
   }
-  const { latestAction = 0 } = session.lab.get() ?? {}
-  // Going back further may keep some of what the user has changed.
-  const sharedAction = hasChangedPast(run)
-    ? Math.min(latestAction, rewindStore(run).getState().sharedAction)
-    : latestAction
-  rewindStore(run).setState({ moment: timeOf(session), sharedAction })
+  rewindStore(run).setState({ moment: timeOf(session) })
   run.shown = session
-  const warn = (event: Event) => hasChangedPast(run) && event.preventDefault()
-  addEventListener('beforeunload', warn, { signal: session.ended })
-}
-
-/** Whether the user has changed an earlier moment of their own run, and hasn't continued from it. */
-function hasChangedPast(run: Run): boolean {
-  const { isForeign, sharedAction } = rewindStore(run).getState()
-  if (!run.isRewind || isForeign || whatIfStore(run).getState().watchedId) return false
-  return (run.shown.lab.get()?.report?.action ?? 0) > sharedAction
 }
 
 export function endRewind(run: Run): void {
