@@ -262,3 +262,23 @@ describe('a lesson as people type it', () => {
     expect(first).toBe('7: This isn\'t a heading. Add a space after "##".')
   })
 })
+
+describe('an unclosed code block', () => {
+  const message = "This code block isn't closed. Add a line with ``` at its end."
+  const step = ['## Step', '### Do', goal, '### Solution']
+
+  it.each([
+    ['the end of the file', step],
+    ['the end of the next block', [...step, block('sh', 'ls')]],
+    ['a block without a language', [...step, block('', 'output')]],
+  ])('is the only problem if it reaches %s', (_, rest) => {
+    const lines = ['# Title', '### Start: single', '```sh', 'lab settle', ...rest]
+    expect(problemsOf(lines.join('\n'))).toEqual([`3: ${message}`])
+  })
+
+  it('is a warning in a lesson that works', () => {
+    const text = withStep('### Do', goal, '### Solution', '```sh', 'ls')
+    expect(lessonOf(text).warnings).toEqual([{ line: 7, message }])
+    expect(lessonOf(`${text}\n\`\`\``).warnings).toEqual([])
+  })
+})

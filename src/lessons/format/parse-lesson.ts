@@ -26,6 +26,7 @@ import { type Chapter, outlineOf, sectionNameOf } from './outline'
 import { groupSections, parseStep } from './parse-step'
 import { parseStart } from './sections'
 import { withShownFiles } from './show-lines'
+import { findUnclosedBlock } from './unclosed-block'
 import { firstVariant } from './variant-number'
 import { fillVariant } from './vary'
 import { lessonFormatVersion, versionOf } from './version'
@@ -68,8 +69,12 @@ function parseSource(source: string, variant?: Variant): ParsedLesson {
     problems: [],
     warnings: [],
   }
+  const unclosed = findUnclosedBlock(source, root)
+  if (unclosed) context.warnings.push(unclosed)
   const lesson = parseRoot(root, context, variant)
   if (lesson && context.problems.length === 0) return { ok: true, lesson }
+  // The other problems may come from reading text as code, and code as text.
+  if (unclosed) return { ok: false, problems: [unclosed] }
   const problems = [...unspacedHeadings(source, root), ...context.problems, ...context.warnings]
   return { ok: false, problems: problems.sort((a, b) => a.line - b.line) }
 }
