@@ -2,6 +2,7 @@
 import { decodeBase64 } from '../../std/base64'
 import { parseJson } from '../../std/json'
 import { type Fields, isPlainObject } from '../../std/plain-object'
+import { globMatcher } from '../../std/regex/glob'
 import type { Secret } from '../generated/core-v1'
 import { splitRegistry } from './image-reference'
 
@@ -29,18 +30,36 @@ function entriesOf({ type, data = {} }: Secret): Fields {
   return type === 'kubernetes.io/dockerconfigjson' ? fieldsOf(read('.dockerconfigjson').auths) : {}
 }
 
-/** The names under which the kubelet finds an entry for the image. */
-const hubServer = /^(https?:\/\/)?(index\.)?docker\.io(\/v[12])?(\/kubarium(\/private)?)?\/?$/
+/** Normalizes a server's name as the kubelet's `BasicDockerKeyring.Add` does. */
+const keyOf = (server: string): string =>
+  server
+    .replace(/^https?:\/\//, '')
+    .replace(/^([^/]*)\/v[12]\//, '$1/')
+    .replace(/^([^/]*)\/$/, '$1')
 
-/** The kubelet tries every entry for the registry, so one valid login is enough. */
+/** The kubelet's `URLsMatch`: each label of the host is a glob, and the path is a prefix. */
+function matchesImage(key: string): boolean {
+  const [host = ''] = key.split('/')
+  const globs = host.split('.')
+  return (
+    globs.length === 2 &&
+    ['docker', 'io'].every((label, index) => globMatcher(globs[index]!)(label)) &&
+    `/${PRIVATE_REPOSITORY}`.startsWith(key.slice(host.length))
+  )
+}
+
+/**
+ * The kubelet tries every entry that matches the image, so one valid login is enough. Only if none
+ * matches does it try those for `index.docker.io`.
+ */
 export function loginIn(secrets: readonly Secret[]): Login {
-  const logins = secrets
-    .flatMap((secret) => Object.entries(entriesOf(secret)))
-    .filter(([server]) => hubServer.test(server))
-    .map(([, entry]) => {
-      const { auth, username, password } = fieldsOf(entry)
-      return typeof auth === 'string' && auth ? decodeBase64(auth) : `${username}:${password}`
-    })
+  const entries = secrets.flatMap((secret) => Object.entries(entriesOf(secret)))
+  const matching = entries.filter(([server]) => matchesImage(keyOf(server)))
+  const defaults = entries.filter(([server]) => keyOf(server) === 'index.docker.io')
+  const logins = (matching.length > 0 ? matching : defaults).map(([, entry]) => {
+    const { auth, username, password } = fieldsOf(entry)
+    return typeof auth === 'string' && auth ? decodeBase64(auth) : `${username}:${password}`
+  })
   if (logins.length === 0) return 'none'
   return logins.includes(VALID_LOGIN) ? 'valid' : 'wrong'
 }
