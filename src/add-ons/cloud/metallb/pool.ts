@@ -3,6 +3,8 @@
 import {
   type AddressRange,
   addressAt,
+  formatAddressRange,
+  isInRange,
   parseAddress,
   parseRange,
 } from '../../../api/machinery/address-range'
@@ -61,17 +63,20 @@ export function parsePools(objects: Iterable<MetallbObject>): Config | string {
 function loadPools(config: Fields): Config | string {
   const entries = listOf(config['address-pools']).map(fieldsOf)
   const pools: Pool[] = []
-  const rangeByAddress = new Map<string, string>()
+  const defined: AddressRange[] = []
   for (const entry of entries) {
     const name = String(entry.name ?? '')
     const addresses: string[] = []
     for (const range of listOf(entry.addresses).map(String)) {
-      const listed = listAddresses(range)
-      if (listed.length === 0) return `invalid CIDR "${range}" in pool "${name}"`
-      const earlier = listed.map((ip) => rangeByAddress.get(ip)).find(Boolean)
-      if (earlier)
-        return `CIDR "${range}" in pool "${name}" overlaps with already defined CIDR "${earlier}"`
-      for (const ip of listed) rangeByAddress.set(ip, range)
+      const cidrs = parseCidrs(range)
+      if (cidrs.length === 0) return `invalid CIDR "${range}" in pool "${name}"`
+      for (const cidr of cidrs) {
+        const earlier = defined.find((other) => startsIn(cidr, other) || startsIn(other, cidr))
+        if (earlier)
+          return `CIDR "${formatAddressRange(cidr)}" in pool "${name}" overlaps with already defined CIDR "${formatAddressRange(earlier)}"`
+        defined.push(cidr)
+      }
+      const listed = listAddresses(cidrs)
       const isAvoided = (ip: string) => entry['avoid-buggy-ips'] === true && /\.(0|255)$/.test(ip)
       addresses.push(...listed.filter((ip) => !isAvoided(ip)))
     }
@@ -82,17 +87,36 @@ function loadPools(config: Fields): Config | string {
   return { pools, unsimulated }
 }
 
+const startsIn = (inner: AddressRange, outer: AddressRange): boolean =>
+  isInRange(outer, addressAt(inner, 0))
+
 /**
- * Lists the addresses of a range such as `192.168.254.0/24` or `fd00::10-fd00::20`. Empty if the
- * range is invalid.
+ * Splits a range such as `192.168.254.0/24` or `fd00::10-fd00::20` into the fewest CIDRs, as
+ * MetalLB's `ParseCIDR` does. Empty if the range is invalid.
  */
-function listAddresses(text: string): readonly string[] {
+function parseCidrs(text: string): readonly AddressRange[] {
   const [from = '', to = from] = text.split('-').map((part) => part.trim())
   const cidr = from.includes('/') ? parseRange(from) : undefined
-  const [first, last] = [parseAddress(from), parseAddress(to)]
-  const isRange = first !== undefined && last !== undefined && typeof first === typeof last
-  if (!cidr && !isRange) return []
-  const range = cidr ?? ({ first, size: 1 } as AddressRange)
-  const count = cidr ? Number(cidr.size) : Number(BigInt(last ?? 0) - BigInt(first ?? 0)) + 1
-  return Array.from({ length: Math.min(count, addressesMax) }, (_, i) => addressAt(range, i))
+  if (cidr) return [cidr]
+  const [start, end] = [parseAddress(from), parseAddress(to)]
+  if (start === undefined || end === undefined || typeof start !== typeof end) return []
+  const cidrs: AddressRange[] = []
+  for (let first = BigInt(start); first <= end; ) {
+    let size = 1n
+    while (first % (size * 2n) === 0n && first + size * 2n - 1n <= end) size *= 2n
+    cidrs.push(
+      typeof start === 'bigint' ? { first, size } : { first: Number(first), size: Number(size) },
+    )
+    first += size
+  }
+  return cidrs
+}
+
+function listAddresses(cidrs: readonly AddressRange[]): readonly string[] {
+  const addresses: string[] = []
+  for (const cidr of cidrs) {
+    const count = Math.min(Number(cidr.size), addressesMax - addresses.length)
+    addresses.push(...Array.from({ length: count }, (_, i) => addressAt(cidr, i)))
+  }
+  return addresses
 }
