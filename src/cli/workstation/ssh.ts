@@ -12,8 +12,8 @@ import { type SshInput, type SshOutput, type SshRequest, sshPort } from '../logi
 
 const resolveTimeout = seconds(10)
 const table = {
-  short: '+B:b:c:D:E:e:F:I:i:J:L:l:m:O:o:p:Q:R:S:W:w:46AaCfgNnqTtvx',
-  ignored: 'B b D E F f I J L l=root N O p=22 Q R S W w v',
+  short: '+B:b:c:D:E:e:F:I:i:J:L:l:m:O:o:P:p:Q:R:S:W:w:46AaCfgNnqTtvx',
+  ignored: 'B b D E F f I J L l=root N O P p=22 Q R S W w v',
   redundant: '4 6 A a C c e g i m o q T x',
 }
 

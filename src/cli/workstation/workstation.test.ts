@@ -39,6 +39,10 @@ it.each([
   expect(type(line)).toEqual({ stdout, stderr: '', exitCode: 0 })
 })
 
+it("doesn't take the value of ssh's -P for the host", () => {
+  expect(type('ssh -P tag worker-1 hostname -s').stdout).toBe('worker-1\n')
+})
+
 it('a static pod starts as soon as its manifest is written on the machine', () => {
   const manifest =
     'apiVersion: v1\nkind: Pod\nmetadata: {name: beacon}\nspec: {containers: [{name: a, image: nginx}]}'
