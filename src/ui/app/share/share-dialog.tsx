@@ -51,7 +51,8 @@ export function ShareDialog() {
       >
         <p className="text-muted">
           Whoever opens the link gets this cluster as it is now, with everything that happened and
-          your manifests. Nothing is uploaded: it's all in the link.
+          your manifests. That includes the values of your Secrets. Nothing is uploaded: it's all in
+          the link.
         </p>
         {isCopy && (
           <p
