@@ -18,6 +18,8 @@ export interface Gap {
   readonly notice: string
   /** Whether the real thing changes nothing and only shows something, as a dashboard does. */
   readonly isDisplayOnly?: boolean
+  /** The work that counts as a success without having run, such as `pg_dump` or `some SQL`. */
+  readonly skippedWork?: string | undefined
 }
 
 export function refusedGap(

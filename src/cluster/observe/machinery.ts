@@ -139,6 +139,7 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
         found && {
           lastOutput: found.lastOutput,
           badScript: found.badScript,
+          skippedWork: found.skippedWork,
           isGuessed: found.source === 'guessed',
         }
       )

@@ -23,7 +23,7 @@ import { cronJobVerdict, jobVerdict } from './jobs'
 import { machineVerdict } from './machines'
 import { unlessApplying } from './open-apply'
 import { portForwardVerdict } from './port-forwards'
-import { standInOf } from './remarks'
+import { skippedWorkOf, standInOf } from './remarks'
 import { routeVerdict } from './routes'
 import { dnsVerdict, serviceVerdict } from './services'
 import { withoutUnsafeDeadline } from './slow-machines'
@@ -106,6 +106,11 @@ function describeObject(context: DiagnosisContext, object: KubeObject): Omit<Ent
   const { counts, ...verdict } = context.verdictOf(object) as Verdict & Pick<Entry, 'counts'>
   const type = entryTypes[name.kind] ?? 'workload'
   const standIn = type === 'workload' && standInOf(context, object)
-  const own = type === 'workload' && { counts, ...(standIn && { standIn }) }
+  const skippedWork = type === 'workload' && skippedWorkOf(context, object)
+  const own = type === 'workload' && {
+    counts,
+    ...(standIn && { standIn }),
+    ...(skippedWork && { skippedWork }),
+  }
   return { type, object: name, ...unlessApplying(context, verdict), ...own }
 }

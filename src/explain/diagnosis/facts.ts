@@ -55,6 +55,8 @@ export interface RunFacts {
   readonly lastOutput: string | undefined
   /** Its latest script that couldn't start, because the interpreter doesn't exist. */
   readonly badScript?: { readonly path: string; readonly interpreter: string } | undefined
+  /** Undefined unless it has exited, and some of its work counted as a success without running. */
+  readonly skippedWork?: string | undefined
   /** Whether the image's program isn't known, so that its ports are guessed. */
   readonly isGuessed: boolean
 }

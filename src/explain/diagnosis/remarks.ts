@@ -84,3 +84,15 @@ export function standInOf(
     (one) => isStandIn(one) && machinery?.lastRun(pod, one.name)?.isGuessed,
   )?.image
 }
+
+/** Returns what a workload's latest succeeded pod didn't really run. Undefined if it ran it all. */
+export function skippedWorkOf(
+  { objects, machinery }: DiagnosisContext,
+  workload: KubeObject,
+): string | undefined {
+  const pod = objects.podsOf(workload).findLast(({ status }) => status?.phase === 'Succeeded')
+  if (!pod) return undefined
+  return [...pod.spec.containers, ...(pod.spec.initContainers ?? [])]
+    .map(({ name }) => machinery?.lastRun(pod, name)?.skippedWork)
+    .find(Boolean)
+}

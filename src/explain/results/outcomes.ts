@@ -17,14 +17,19 @@ import type { Incident } from './incident'
 import { inputsText } from './inputs-text'
 import { noEffectText } from './no-effect'
 import { type Outcome, timed } from './outcome'
-import { remarksOf, standInText, warningsOf } from './remarks'
+import { guessedSuccessText, remarksOf, standInText, warningsOf } from './remarks'
 import { pathTexts, type RouteTexts, routeTexts } from './routes'
 import { outcomeSurprises } from './surprises'
 import { clusterWait } from './waits'
 
 export function outcomeOf(group: ActionGroup, diagnosis: Diagnosis, facts: Facts): Outcome {
   const routes = routeTexts(group, facts.objects)
-  const notes = [...outcomeSurprises(group, diagnosis, facts), ...pathTexts(group, diagnosis)]
+  const guess = guessedSuccessText(group, diagnosis)
+  const notes = [
+    ...(guess ? [guess] : []),
+    ...outcomeSurprises(group, diagnosis, facts),
+    ...pathTexts(group, diagnosis),
+  ]
   const outcome = askedOutcome(group, diagnosis, facts) ?? effectOutcome(group, diagnosis, routes)
   const details = [
     ...outcome.details,

@@ -52,3 +52,21 @@ export function standInText(
     ? `A stand-in runs in place of the unknown image ${[...images]}.`
     : undefined
 }
+
+/** Undefined unless one of the group's workloads has succeeded only because of a guess. */
+export function guessedSuccessText(
+  { changes, touched, earlier }: ActionGroup,
+  { entries }: Diagnosis,
+): string | undefined {
+  const [first, ...others] = entries.filter(
+    ({ id, skippedWork }) =>
+      skippedWork &&
+      (changes.has(id) || touched.has(id)) &&
+      skippedWork !== entryOf(earlier, id)?.skippedWork,
+  )
+  if (!first) return undefined
+  if (others[0])
+    return `The success of ${others.length + 1} workloads is a guess, because some of their work isn't simulated.`
+  const { object, skippedWork } = first
+  return `The success of ${object?.kind} ${object?.name} is a guess, because ${skippedWork} isn't simulated.`
+}

@@ -119,6 +119,8 @@ export interface Entry extends Verdict {
   readonly counts?: Counts | undefined
   /** The image for which a workload runs a stand-in. Undefined if its programs are known. */
   readonly standIn?: string
+  /** What a workload's succeeded pod didn't really run, such as `pg_dump`. */
+  readonly skippedWork?: string
 }
 
 /** The control plane comes first, then DNS, the machines, and the user's objects. */

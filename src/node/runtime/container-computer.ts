@@ -96,6 +96,8 @@ export class ContainerComputer implements Computer {
   crashMessage: string | undefined
   /** The latest script that couldn't start. */
   badScript: BadScript | undefined
+  /** The first work that counted as a success without having run. */
+  skippedWork: string | undefined
 
   /**
    * With `replay`, the programs fast-forward from their original start time to the present.
@@ -395,12 +397,14 @@ export class ContainerComputer implements Computer {
   }
 
   recordGap(gap: Gap): string {
+    this.skippedWork ??= gap.skippedWork
     if (this.#gaps.length < startupGapsMax) this.#gaps = [...this.#gaps, gap]
     // A replayed startup reaches the gaps of the first one again.
     return this.#replay ? gap.notice : recordContainerGap(this.#options, gap)
   }
 
   recordGuessedProgram(gap: Gap): void {
+    this.skippedWork ??= gap.skippedWork
     this.#owner.recordGuessedProgram(gap)
   }
 

@@ -11,6 +11,7 @@ export interface ContainerDiagnosis {
   /** Its last log lines. Undefined unless a simulated program ended with an error, not by a signal. */
   readonly lastOutput: string | undefined
   readonly badScript?: ContainerStatus['badScript']
+  readonly skippedWork?: string
 }
 
 const signalCodeBase = 128
@@ -21,12 +22,13 @@ export function diagnose(
   shim: Shim,
   images: ImageStore,
 ): ContainerDiagnosis {
-  const { id, exitCode, finishedAt, badScript } = status
+  const { id, exitCode, finishedAt, badScript, skippedWork } = status
   const source = sourceOf(status, shim, images)
   const hasFailed = !source && exitCode !== 0 && (exitCode < signalCodeBase || exitCode === 255)
   return {
     source,
     ...(badScript && { badScript }),
+    ...(skippedWork && { skippedWork }),
     lastOutput: hasFailed ? shim.logs.tail(id, finishedAt - outputPeriod) : undefined,
   }
 }

@@ -39,4 +39,5 @@ export interface ContainerExit {
   readonly oom?: OomScope
   readonly message?: string | undefined
   readonly badScript?: BadScript | undefined
+  readonly skippedWork?: string | undefined
 }

@@ -593,6 +593,7 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
     this.#loadedComputer?.end()
     this.cpu.end()
     this.#options.sockets.close(({ owner }) => owner === this)
-    this.exited.resolve({ ...exit, badScript: this.#loadedComputer?.badScript })
+    const { badScript, skippedWork } = this.#loadedComputer ?? {}
+    this.exited.resolve({ ...exit, badScript, skippedWork })
   }
 }

@@ -552,7 +552,7 @@ export class Containerd implements Process, Cri {
   }
 
   #onExit(id: string, running: RunningContainer, exit: ContainerExit): void {
-    const { code: exitCode, reason, message, badScript } = exit
+    const { code: exitCode, reason, message, badScript, skippedWork } = exit
     const { terminationLog } = running
     const status = this.#records.container(id)
     if (!status) return
@@ -566,6 +566,7 @@ export class Containerd implements Process, Cri {
       reason: reason ?? (exitCode === 0 ? 'Completed' : 'Error'),
       ...(message ? { message } : {}),
       ...(badScript && { badScript }),
+      ...(skippedWork && { skippedWork }),
       ...(terminationLog ? { terminationLog } : {}),
     }
     this.#records.putContainer(exited)

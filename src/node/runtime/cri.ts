@@ -235,6 +235,8 @@ export interface ContainerStatus {
   readonly guessed?: 'program' | 'details' | undefined
   /** The exited container's latest script that lacked its interpreter. Only the diagnosis reads it. */
   readonly badScript?: BadScript
+  /** The exited container's first `Gap.skippedWork`. Only the diagnosis reads it. */
+  readonly skippedWork?: string
 }
 
 export interface PodRuntimeStatus {

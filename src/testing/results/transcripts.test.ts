@@ -164,6 +164,14 @@ const scripts: readonly (readonly [string, Partial<ClusterSpec>, ...string[]])[]
     `kubectl delete pvc data; ${apply(claim)}`,
   ],
   [
+    'Jobs whose success is a guess',
+    { workers: 1 },
+    `lab stopTraffic; kubectl create job backup --image=postgres:17 -- sh -c 'pg_dump -h nosuchhost > b.sql'`,
+    'kubectl create job migrate --image=yourname/migrate; sleep 15',
+    'kubectl create job dump --image=postgres:17 -- pg_dump; kubectl create job real --image=busybox -- true; sleep 15',
+    `kubectl create cronjob nightly --image=postgres:17 --schedule='* * * * *' -- sh -c pg_dump; sleep 70`,
+  ],
+  [
     'Slow machines',
     {},
     'lab slowLinks worker-2 --latency 800ms',

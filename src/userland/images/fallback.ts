@@ -156,7 +156,8 @@ export class ImageFallback implements Fallback {
     return function* (process) {
       const outcome = isTask ? 'succeeds' : 'keeps running'
       const assumption = `the command ${outcome} with the real image's files`
-      yield* printGap(process, assumedGap('program', args[0] ?? '', assumption))
+      const gap = assumedGap('program', args[0] ?? '', assumption)
+      yield* printGap(process, { ...gap, skippedWork: 'a file that it needs' })
       return yield* guess(process, command)
     }
   }

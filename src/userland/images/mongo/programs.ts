@@ -247,6 +247,7 @@ export function* mongosh(process: Process): Task<number> {
           'operand',
           'JavaScript in mongosh',
           "this JavaScript succeeds. It isn't simulated",
+          'some of its JavaScript',
         ),
       )
       return true

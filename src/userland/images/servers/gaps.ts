@@ -12,9 +12,15 @@ export const assumedGap = (kind: GapKind, name: string, assumption: string): Gap
   guessedGap(kind, name, `kubarium: guessing that ${assumption}.\n`)
 
 /** The gap for work that was left undone, although its command succeeds. */
-export const skippedGap = (kind: GapKind, name: string, assumption: string): Gap => ({
+export const skippedGap = (
+  kind: GapKind,
+  name: string,
+  assumption: string,
+  skippedWork = name,
+): Gap => ({
   ...assumedGap(kind, name, assumption),
   handling: 'refused',
+  skippedWork,
 })
 
 /** Records that a placeholder responds in place of the real app. A kubelet's probe doesn't count. */

@@ -50,7 +50,10 @@ export function* guess(process: Process, command = process, isLoopbackOnly = fal
   const { image = 'a program', ports = [], isTask = false } = computer.declared ?? {}
   const isWork = computer.declared?.isBatch || (isTask && ports.length === 0)
   const role = isWork ? `work of ${taskSeconds} s` : 'a generic server'
-  const gap = guessedGap('program', command.args[0] ?? image, `simulated as ${role} for ${image}\n`)
+  const gap = {
+    ...guessedGap('program', command.args[0] ?? image, `simulated as ${role} for ${image}\n`),
+    skippedWork: isWork ? 'its program' : undefined,
+  }
   if (computer.recordGuessedProgram) computer.recordGuessedProgram(gap)
   else computer.recordGap(gap)
   const delay = startDelay(computer)
