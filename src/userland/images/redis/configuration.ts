@@ -1,6 +1,7 @@
 // Reads redis-server's configuration file and flags: Redis's `loadServerConfig`.
 import { textOf } from '../../../std/bytes'
 import { errorText } from '../../files/errno'
+import { matchingPaths } from '../../shell/language/glob'
 import type { Process } from '../../shell/process'
 import { type ParsedValue, parseDirective } from './directives'
 import { splitRedisArgs } from './resp'
@@ -70,6 +71,16 @@ export class Configuration {
     return { logged: `Fatal error, can't open config file '${path}': ${errorText(read.error)}` }
   }
 
+  /** Since Redis 7, the path may be a pattern, which needn't match any file. */
+  #include(path: string): ConfigurationError | undefined {
+    const isPattern = /[*?[]/.test(path) && Number.parseInt(this.#version, 10) >= 7
+    for (const file of isPattern ? matchingPaths(this.#process.files, path, false) : [path]) {
+      const error = this.#loadFile(file, [])
+      if (error) return error
+    }
+    return undefined
+  }
+
   #applyLines(lines: readonly string[]): ConfigurationError | undefined {
     for (const [index, line] of lines.map((text) => text.trim()).entries()) {
       if (line === '' || line.startsWith('#')) continue
@@ -85,7 +96,7 @@ ${value.error}
 `
         return { report }
       }
-      const error = name === 'include' ? this.#loadFile(value, []) : undefined
+      const error = name === 'include' ? this.#include(value) : undefined
       if (error) return error
       if (name !== 'include') this.#set(name, value)
     }

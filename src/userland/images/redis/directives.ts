@@ -65,6 +65,14 @@ const statements = new Map<string, readonly [number, number]>([
   ['user', [1, Infinity]],
 ])
 
+const immutables = optionNames(`aclfile always-show-logo aof-rewrite-cpulist aof_rewrite_cpulist
+  appenddirname appendfilename bgsave-cpulist bgsave_cpulist bio-cpulist bio_cpulist
+  cluster-config-file cluster-enabled cluster-port daemonize databases disable-thp
+  enable-debug-command enable-module-command enable-protected-configs io-threads io-threads-do-reads
+  logfile pidfile rdbchecksum replicaof server-cpulist server_cpulist set-proc-title slaveof
+  socket-mark-id supervised syslog-enabled syslog-facility syslog-ident tcp-backlog unixsocket
+  unixsocketperm`)
+
 const intMax = 2 ** 31 - 1
 const ranges = new Map<string, readonly [number, number]>([
   ['databases', [1, intMax]],
@@ -105,6 +113,20 @@ export function parseDirective(
   return values.length >= least && values.length <= most
     ? values.join(' ')
     : { error: badDirective }
+}
+
+/** Returns why `CONFIG SET` may not change a setting. Undefined if it may. */
+export function runtimeRefusal(
+  name: string,
+  settings: ReadonlyMap<string, string>,
+  version: string,
+): string | undefined {
+  if (statements.has(name)) return badDirective
+  if (immutables.includes(name)) return "can't set immutable config"
+  const protects =
+    Number.parseInt(version, 10) >= 7 &&
+    !/^(yes|local)$/i.test(settings.get('enable-protected-configs') ?? '')
+  return protects && /^(dir|dbfilename)$/.test(name) ? "can't set protected config" : undefined
 }
 
 /**

@@ -16,7 +16,7 @@ import { Sessions } from '../servers/sessions'
 import { dayFirstTime } from '../servers/times'
 import { bindSocket } from '../servers/unix-socket'
 import { Configuration } from './configuration'
-import { badDirective, parseDirective } from './directives'
+import { badDirective, parseDirective, runtimeRefusal } from './directives'
 import { emptyBytes, Memory } from './memory'
 import { Persistence } from './persistence'
 import { encodeResp, parseRespCommand, type Reply, splitRedisArgs } from './resp'
@@ -336,6 +336,8 @@ class Redis {
 
   #config([verb = '', name = '', value = '', ...rest]: readonly string[]): Reply {
     if (verb.toLowerCase() === 'set') {
+      const refusal = runtimeRefusal(name.toLowerCase(), this.#settings, this.#version)
+      if (refusal) return { error: configSetError(name, refusal) }
       const parsed = parseDirective(name.toLowerCase(), [value], this.#version)
       if (typeof parsed !== 'string') return { error: configSetError(name, parsed.error) }
       this.#settings.set(name, parsed)

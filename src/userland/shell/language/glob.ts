@@ -19,7 +19,11 @@ export function expandPathnames(
  * Returns the paths that match a pattern. With `matchesDots`, `.*` also matches `.` and `..`, as in
  * every shell but bash.
  */
-function matchingPaths(files: UserFiles, pattern: string, matchesDots: boolean): readonly string[] {
+export function matchingPaths(
+  files: UserFiles,
+  pattern: string,
+  matchesDots: boolean,
+): readonly string[] {
   const segments = pattern.split('/')
   let found: readonly string[] = ['']
   for (const [position, segment] of segments.entries()) {
