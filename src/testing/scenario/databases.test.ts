@@ -83,6 +83,16 @@ pg:5432 - accepting connections
     const twoQueries = '(echo "select 1;"; sleep 5; echo "select 2;") | psql -At; echo $?'
     expect(during(twoQueries, command)).toBe(`1\n${farewell}${lost}`)
   })
+
+  it('shows an open transaction, and drops it if its client dies before COMMIT', () => {
+    const insert = (n: number) =>
+      `echo "begin; insert into orders values (${n}); select pg_sleep(5); commit;" | psql -q >/dev/null`
+    const states = 'psql -Atc "select state from pg_stat_activity"'
+    const output = script(`psql -qc "create table orders (n int)"; ${insert(1)}
+      ${insert(2)} & sleep 1; kill -9 $!; sleep 9; psql -Atc "select n from orders"
+      (echo "begin;"; sleep 2) | psql -q & sleep 1; ${states} | grep idle; wait`)
+    expect(output).toBe('1\nidle in transaction\n')
+  })
 })
 
 describe('MariaDB', () => {

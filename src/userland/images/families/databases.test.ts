@@ -154,6 +154,16 @@ describe('redis', () => {
     )
   })
 
+  it('includes the files that match a pattern, and keeps its immutable and protected settings', () => {
+    const c = newComputer('redis', '7')
+    c.computer.files.for(root).write('/tmp/a.conf', 'maxmemory 1mb')
+    c.boot(['redis-server', '--include', '/none/*.conf', '--include', '/tmp/*.conf'])
+    const config = (...args: string[]) => c.run(['redis-cli', 'config', ...args]).stdout
+    expect(config('get', 'maxmemory')).toBe('maxmemory\n1048576\n')
+    expect(config('set', 'databases', '4')).toContain("'databases') - can't set immutable config")
+    expect(config('set', 'dir', '/tmp')).toContain("'dir') - can't set protected config")
+  })
+
   it('requires authentication if requirepass is set', () => {
     const c = newComputer('redis', '7')
     c.boot(['redis-server', '--requirepass', 'x'])
@@ -374,4 +384,17 @@ DELIMITER ;`
     expect(server.code).toBe(1)
     expect(server.stderr).toContain('You need to specify one of MARIADB_ROOT_PASSWORD, ')
   })
+})
+
+it("formats mysql's results at a terminal as MySQL 9.6 does", () => {
+  const { c } = bootWithScripts('mysql:8.4', { MYSQL_ALLOW_EMPTY_PASSWORD: '1' }, {})
+  const terminal = { columns: 80, rows: 24, foreground: 0, isRaw: false }
+  const outputWith = (flag: string) =>
+    c.run(['mysql', flag, '-e', 'select 1 as abc'], { terminal }).stdout
+  expect(['-B', '-s', '-ss', '-N'].map(outputWith)).toEqual([
+    'abc\n1\n',
+    'abc\n1\n',
+    '1\n',
+    '+---+\n| 1 |\n+---+\n',
+  ])
 })

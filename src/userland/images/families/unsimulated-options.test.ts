@@ -105,9 +105,9 @@ it.each([
   expect(container(image).start(args)).toEqual([name])
 })
 
-it('psql skips the value of an ignored long option', () => {
+it.each(['--pset', '--record-separator', '--table-attr'])('psql skips the value of %s', (name) => {
   const server = container('library/postgres:17')
-  expect(server.run('psql --pset --zzz').stderr).toContain("doesn't simulate --pset, so")
+  expect(server.run(`psql ${name} --zzz`).stderr).toContain(`doesn't simulate ${name}, so`)
 })
 
 it('getent and telnet have a notice for a flag, and skip its value', () => {

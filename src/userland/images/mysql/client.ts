@@ -28,6 +28,8 @@ interface ClientOptions {
   sql: string | undefined
   omitsColumnNames: boolean
   forcesTable: boolean
+  /** `-B` or `-s`: even a terminal gets tab-separated lines, and no summaries. */
+  isSilent: boolean
 }
 
 const table = {
@@ -51,7 +53,7 @@ const table = {
     version: 'V',
   },
   ignored: 'f',
-  redundant: 'A B connect-timeout connect_timeout',
+  redundant: 'A connect-timeout connect_timeout',
 }
 
 /** Combines the command line with the option files and the variables. */
@@ -62,6 +64,10 @@ function clientOptionsOf(process: Process, options: Options): ClientOptions {
   const given = options.value('h') ?? lastValueOf(settings, 'host') ?? variables.get('MYSQL_HOST')
   const [host, path] = [given || 'localhost', options.value('S')]
   const isTcp = protocol ? /^tcp$/i.test(protocol) : !path && portImpliesTcp(process)
+  // Without a terminal, the client is silent already. From the second level on, it omits headings.
+  const silence =
+    options.entries.filter(({ name }) => name === 's').length +
+    Number(options.has('B') || !process.terminal)
   return {
     host,
     socket: isTcp || host !== 'localhost' ? undefined : (path ?? clientSocketOf(process)),
@@ -73,7 +79,8 @@ function clientOptionsOf(process: Process, options: Options): ClientOptions {
       (options.has('p') ? '' : undefined),
     database: options.value('D') ?? options.operands[0] ?? '',
     sql: options.value('e'),
-    omitsColumnNames: options.has('N') || options.has('s'),
+    omitsColumnNames: options.has('N') || silence > 1,
+    isSilent: silence > 0,
     forcesTable: options.has('t'),
   }
 }
@@ -209,9 +216,8 @@ class MysqlClient {
   }
 
   *#printResult({ tag, changed, columns, rows = [] }: Result): Task<void> {
-    const { terminal } = this.#process
-    const { omitsColumnNames, forcesTable } = this.#options
-    const isInteractive = terminal && this.#options.sql === undefined
+    const { omitsColumnNames, forcesTable, isSilent } = this.#options
+    const isInteractive = !isSilent && this.#options.sql === undefined
     const time = ' (0.00 sec)\n\n'
     if (!columns) {
       const count = `Query OK, ${changed} row${changed === 1 ? '' : 's'} affected`
@@ -222,9 +228,11 @@ class MysqlClient {
     // The server sends an unaliased column's name as PostgreSQL's name and MySQL's name, separated
     // by a NUL. Use MySQL's, which is the expression's source text.
     const names = columns.map((name) => name.split('\0').at(-1) as string)
-    if (terminal || forcesTable) {
+    if (!isSilent || forcesTable) {
       if (rows.length > 0)
-        yield* this.#process.print(mysqlTable({ columns: names, rows }, formatCell))
+        yield* this.#process.print(
+          mysqlTable({ columns: names, rows }, formatCell, omitsColumnNames),
+        )
       if (isInteractive) {
         const count =
           rows.length === 0
@@ -269,6 +277,7 @@ function formatError(reason: SqlErrorReason, database: string, line: number): st
       return `1062 (23000): Duplicate entry '${reason.value}' for key '${reason.table}.PRIMARY'`
     case 'write':
       return `3 (HY000): Error writing file '${reason.file}' (${errorText(reason.errno)})`
+    case 'transaction':
     case 'other':
       return `1105 (HY000): ${reason.text}`
   }

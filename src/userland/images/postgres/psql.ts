@@ -5,24 +5,38 @@ import { seconds } from '../../../sim/time'
 import { guessedGap, ignoredGap, refusedGap } from '../../../std/gap'
 import { errorText } from '../../files/errno'
 import type { Connection } from '../../net/connection'
-import { type OptionTable, parseKnownOptions, reportGap } from '../../shell/options'
+import {
+  type OptionTable,
+  parseKnownOptions,
+  reportGap,
+  reportUnsimulated,
+} from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { newLineReader } from '../servers/lines'
 import { promptForPassword } from '../servers/password-prompt'
+import type { TransactionStatus } from '../servers/sessions'
 import { findEndpoint } from '../servers/unix-socket'
-import type { SqlErrorReason } from '../sql/error'
+import { abortedError } from '../sql/error'
 import { translateMetaCommands } from '../sql/meta-commands'
 import { type SqlRequest, type SqlResponse, timeoutOf } from '../sql/server'
 import { psqlTable } from '../sql/table-text'
 import type { Result } from '../sql/tables'
 import type { Value } from '../sql/values'
+import { formatError } from './error-text'
 import { defaultSocketDirectoryOf, socketOf } from './socket'
 
+type Query = Pick<SqlRequest, 'sql' | 'isOneQuery'>
 type Listing = { readonly columns: readonly string[]; readonly rows: readonly (readonly Value[])[] }
 
 /** Matches the real psql's meta-commands, apart from some that are simulated. */
 const otherMetaCommands =
   /^\\([aCefgHhioprsTtwz?!]|d[A-Za-z]{0,4}|bind|cd|copy|copyright|crosstabview|q?echo|e[fv]|edit|elif|else|encoding|endif|errverbose|g(desc|etenv|exec|set|x)|help|if|include|ir|lo_\w+|out|password|print|prompt|pset|reset|(un)?set|setenv|s[fv]\+?|timing|warn|watch|write)$/
+
+/** The text of `-c`, which is one query, or of a script, whose statements psql sends one by one. */
+interface Command {
+  readonly text: string
+  readonly isScript?: boolean
+}
 
 interface PsqlOptions {
   host: string
@@ -36,7 +50,8 @@ interface PsqlOptions {
   isQuiet: boolean
   /** `ON_ERROR_STOP`: a script's first error ends psql with 3. */
   stopsOnError?: boolean
-  readonly commands: string[]
+  isSingleTransaction?: boolean
+  readonly commands: readonly Command[]
 }
 
 const connectionOptions = {
@@ -48,7 +63,7 @@ const connectionOptions = {
   version: 'V',
 }
 const psqlOptions: OptionTable = {
-  short: 'Ac:d:F:f:h:L:lo:P:p:qR:T:tU:Vv:WwXx',
+  short: '1Ac:d:F:f:h:L:lo:P:p:qR:T:tU:Vv:WwXx',
   long: {
     ...connectionOptions,
     command: 'c',
@@ -63,7 +78,10 @@ const psqlOptions: OptionTable = {
     output: 'o',
     password: 'W',
     pset: 'P',
+    'record-separator': 'R',
     set: 'v',
+    'single-transaction': '1',
+    'table-attr': 'T',
     'tuples-only': 't',
     variable: 'v',
   },
@@ -94,11 +112,13 @@ function* parseOptions(process: Process, table: OptionTable): Task<PsqlOptions |
     yield* process.print(`psql (PostgreSQL) ${version}\n`)
     return 0
   }
-  const commands = given.entries.flatMap(({ name, value = '' }) => {
-    if (name !== 'f') return name === 'c' ? value : name === 'l' ? '\\l' : []
+  const commands = given.entries.flatMap(({ name, value = '' }): Command | [] => {
+    if (name !== 'f') return name === 'c' ? { text: value } : name === 'l' ? { text: '\\l' } : []
     const read = files.read(value)
-    return translateMetaCommands(read.ok ? read.value : '')
+    return { text: translateMetaCommands(read.ok ? read.value : ''), isScript: true }
   })
+  const autocommit = given.values('v').filter((one) => /^AUTOCOMMIT=(0|off|false|no)$/i.test(one))
+  yield* reportUnsimulated(process, autocommit, 'variable')
   const options: PsqlOptions = {
     host: given.value('h') ?? variables.get('PGHOST') ?? '',
     port: Number(given.value('p') ?? variables.get('PGPORT') ?? 5432),
@@ -111,6 +131,7 @@ function* parseOptions(process: Process, table: OptionTable): Task<PsqlOptions |
     isExpanded: given.has('x'),
     isQuiet: given.has('q'),
     stopsOnError: given.values('v').some((one) => /^ON_ERROR_STOP=(1|on|true|yes)?$/i.test(one)),
+    isSingleTransaction: given.has('1'),
     commands,
   }
   const [database, name] = [...given.values('d').slice(-1), ...given.operands]
@@ -145,7 +166,7 @@ function applyKeywords(options: PsqlOptions, text: string): void {
 export function* createdb(process: Process): Task<number> {
   const options = yield* parseOptions(process, createdbOptions)
   if (typeof options === 'number') return options
-  const commands = [`create database "${options.database}"`]
+  const commands = [{ text: `create database "${options.database}"` }]
   const psql = new Psql(process, { ...options, database: 'postgres', isQuiet: true, commands })
   return Math.min(yield* psql.run(), 1)
 }
@@ -156,11 +177,14 @@ export function* psql(process: Process): Task<number> {
   return yield* new Psql(process, options).run()
 }
 
+const transactionMarks = { open: '*', aborted: '!' }
+
 class Psql {
   readonly #process: Process
   readonly #options: PsqlOptions
   /** Undefined until the first login. */
   #server: { readonly connection: Connection; readonly address: string } | undefined
+  #transaction: TransactionStatus
 
   constructor(process: Process, options: PsqlOptions) {
     this.#process = process
@@ -174,15 +198,22 @@ class Psql {
       yield* this.#process.errors.write(`psql: error: ${error}\n`)
       return 2
     }
-    if (commands.length > 0) {
-      let code = 0
-      for (const command of commands) {
-        code = yield* this.#execute(command)
-        if (code === 2 || (code !== 0 && this.#options.stopsOnError)) return code
-      }
-      return code
+    return yield* commands.length > 0 ? this.#runCommands() : this.#runRepl()
+  }
+
+  *#runCommands(): Task<number> {
+    const { commands, stopsOnError, isSingleTransaction } = this.#options
+    if (isSingleTransaction && !(yield* this.#query('begin'))) return 2
+    let code = 0
+    for (const { text, isScript } of commands) {
+      code = yield* this.#execute(text, !isScript)
+      if (isScript && code === 1) code = stopsOnError ? 3 : 0
+      if (code === 2 || (code !== 0 && stopsOnError)) return code
     }
-    return yield* this.#runRepl()
+    if (!isSingleTransaction) return code
+    const response = yield* this.#query('commit')
+    if (response?.fault) yield* this.#process.errors.write(formatError(response.fault, ''))
+    return response ? (response.fault ? 3 : code) : 2
   }
 
   *#runRepl(): Task<number> {
@@ -195,7 +226,8 @@ class Psql {
     let pending = ''
     for (;;) {
       const { database } = this.#options
-      if (terminal) yield* this.#process.print(`${database}${pending === '' ? '=' : '-'}# `)
+      const mark = this.#transaction ? transactionMarks[this.#transaction] : ''
+      if (terminal) yield* this.#process.print(`${database}${pending === '' ? '=' : '-'}${mark}# `)
       const line = yield* readLine()
       if (line === undefined && pending.trim() !== '') yield* this.#execute(pending)
       if (line === undefined || /^\s*(\\q|quit|exit)\s*;?\s*$/.test(line)) return 0
@@ -212,29 +244,35 @@ class Psql {
     }
   }
 
-  #send(connection: Connection, address: string, sql: string) {
+  #send(connection: Connection, address: string, query: Query) {
     const { host, port, user, database, password } = this.#options
     const { declared, network } = this.#process.computer
     const isSocket = host.startsWith('/')
     const isLoopback = isSocket || /^(localhost$|127\.|::1$)/.test(host)
     const login = { user, database, password, isSocket, isLoopback }
-    const text = JSON.stringify({ ...login, sql, isSetup: declared?.isBatch } satisfies SqlRequest)
+    const text = JSON.stringify({
+      ...login,
+      ...query,
+      isSetup: declared?.isBatch,
+    } satisfies SqlRequest)
     const message = { protocol: 'postgres', session: connection.id, connection, text }
-    return network.sendMessage(address, port, message, timeoutOf(sql))
+    return network.sendMessage(address, port, message, timeoutOf(query.sql))
   }
 
   /** Sends SQL to the server. Undefined if the connection is lost, after printing the error. */
-  *#query(sql: string): Task<SqlResponse | undefined> {
+  *#query(sql: string, isOneQuery = false): Task<SqlResponse | undefined> {
     const process = this.#process
     const { connection, address } = this.#server!
     process.handle('INT', () => {
       process.handle('INT', undefined)
       process.errors.write('Cancel request sent\n').next()
-      this.#send(connection, address, '')
+      this.#send(connection, address, { sql: '' })
     })
-    const outcome = yield* wait(this.#send(connection, address, sql))
+    const outcome = yield* wait(this.#send(connection, address, { sql, isOneQuery }))
     process.handle('INT', undefined)
-    if (outcome.ok) return JSON.parse(outcome.value) as SqlResponse
+    const response = outcome.ok ? (JSON.parse(outcome.value) as SqlResponse) : undefined
+    this.#transaction = response?.transaction
+    if (outcome.ok) return response
     const resets = process.terminal && this.#options.commands.length === 0
     const ending = resets
       ? `The connection to the server was lost. Attempting reset: ${(yield* this.#connect()) ? 'Failed' : 'Succeeded'}.`
@@ -268,7 +306,7 @@ class Psql {
     if (address === undefined)
       return `could not translate host name "${host}" to address: ${resolveError}`
     const connection = network.openConnection(this.#process.pid)
-    const outcome = yield* wait(this.#send(connection, address, ''))
+    const outcome = yield* wait(this.#send(connection, address, { sql: '' }))
     if (!outcome.ok || outcome.value === '') {
       const reason =
         !outcome.ok && outcome.fault === 'timeout' ? 'Connection timed out' : 'Connection refused'
@@ -279,6 +317,7 @@ class Psql {
     if (response.refused === undefined) {
       this.#server?.connection.close()
       this.#server = { connection, address }
+      this.#transaction = undefined
       return undefined
     }
     connection.close()
@@ -300,19 +339,26 @@ class Psql {
    * Runs SQL or a meta-command. Returns psql's exit code: 1 after an error, and 2 after a
    * connection failure.
    */
-  *#execute(command: string): Task<number> {
+  *#execute(command: string, isOneQuery = false): Task<number> {
     if (command.startsWith('\\')) return yield* this.#runMetaCommand(command)
-    const response = yield* this.#query(command)
-    if (!response) return 2
-    for (const result of response.results) yield* this.#printResult(result)
-    if (response.guess) yield* this.#process.errors.write(response.guess)
-    if (!response.fault) return 0
-    yield* this.#process.errors.write(formatError(response.fault, response.statement ?? ''))
-    return 1
+    const goesOnAfterError = !isOneQuery && !this.#options.stopsOnError
+    let code = 0
+    for (let sql: string | undefined = command; sql !== undefined; ) {
+      const response: SqlResponse | undefined = yield* this.#query(sql, isOneQuery)
+      if (!response) return 2
+      for (const result of response.results) yield* this.#printResult(result)
+      if (response.guess) yield* this.#process.errors.write(response.guess)
+      if (!response.fault) break
+      yield* this.#process.errors.write(formatError(response.fault, response.statement ?? ''))
+      code = 1
+      sql = goesOnAfterError ? response.rest : undefined
+    }
+    return code
   }
 
-  *#printResult({ tag, columns, rows = [], notice }: Result): Task<void> {
+  *#printResult({ tag, columns, rows = [], notice, warning }: Result): Task<void> {
     const { isTuplesOnly, isUnaligned, isExpanded, isQuiet } = this.#options
+    if (warning) yield* this.#process.errors.write(`WARNING:  ${warning}\n`)
     if (notice) yield* this.#process.errors.write(`NOTICE:  ${notice}\n`)
     if (columns) {
       const names = columns.map((name) => name.split('\0')[0] as string)
@@ -345,6 +391,10 @@ class Psql {
     const options = this.#options
     const { user, database, host, port } = options
     if (name === '\\q' || name === '\\quit') return 0
+    if (this.#transaction === 'aborted' && /^\\[dl]/.test(name)) {
+      yield* this.#process.errors.write(formatError(abortedError, ''))
+      return 1
+    }
     if (name === '\\x') {
       options.isExpanded = !options.isExpanded
       yield* this.#process.print(`Expanded display is ${options.isExpanded ? 'on' : 'off'}.\n`)
@@ -510,48 +560,6 @@ function typeName(type: string): string {
     timestamp: 'timestamp without time zone',
   }
   return names[type] ?? type.replace(/^varchar/, 'character varying')
-}
-
-function formatError(reason: SqlErrorReason, statement: string): string {
-  const withCaret = (text: string, index: number) => {
-    const before = statement.slice(0, index)
-    const lineNumber = before.split('\n').length
-    const line = statement.split('\n')[lineNumber - 1] ?? ''
-    const head = `LINE ${lineNumber}: `
-    const column = index - (before.lastIndexOf('\n') + 1)
-    return `ERROR:  ${text}\n${head}${line}\n${' '.repeat(head.length + column)}^\n`
-  }
-  switch (reason.kind) {
-    case 'syntax':
-      return withCaret(
-        reason.near === ''
-          ? 'syntax error at end of input'
-          : `syntax error at or near "${reason.near}"`,
-        reason.at,
-      )
-    case 'no table':
-      return withCaret(`relation "${reason.name}" does not exist`, reason.at)
-    case 'no column':
-      return withCaret(`column "${reason.name}" does not exist`, reason.at)
-    case 'no table to drop':
-      return `ERROR:  table "${reason.name}" does not exist\n`
-    case 'table exists':
-      return `ERROR:  relation "${reason.name}" already exists\n`
-    case 'no database':
-      return `ERROR:  database "${reason.name}" does not exist\n`
-    case 'database exists':
-      return `ERROR:  database "${reason.name}" already exists\n`
-    case 'no database chosen':
-      return 'ERROR:  no database\n'
-    case 'null':
-      return `ERROR:  null value in column "${reason.name}" of relation "${reason.table}" violates not-null constraint\nDETAIL:  Failing row contains (${reason.row}).\n`
-    case 'duplicate':
-      return `ERROR:  duplicate key value violates unique constraint "${reason.table}_pkey"\nDETAIL:  Key (${reason.key})=(${reason.value}) already exists.\n`
-    case 'write':
-      return `ERROR:  could not write to file "${reason.file}": ${errorText(reason.errno)}\n`
-    case 'other':
-      return `ERROR:  ${reason.text}\n`
-  }
 }
 
 export function* pgIsReady(process: Process): Task<number> {

@@ -45,18 +45,16 @@ const handlers: { readonly [keyword: string]: StatementHandler } = {
     if (parser.take('add')) {
       parser.take('column')
       const column = parseColumn(session, parser)
-      table.columns.push(column)
-      for (const row of table.rows) row.push(column.initial?.() ?? null)
+      table.columns = [...table.columns, column]
+      table.rows = table.rows.map((row) => [...row, column.initial?.() ?? null])
     } else if (parser.take('drop')) {
       parser.take('column')
       const index = columnIndex(table, parser.name(), 0)
-      table.columns.splice(index, 1)
-      for (const row of table.rows) row.splice(index, 1)
+      table.columns = table.columns.toSpliced(index, 1)
+      table.rows = table.rows.map((row) => row.toSpliced(index, 1))
     }
     return commandResult('ALTER TABLE')
   },
-  begin: () => commandResult('BEGIN'),
-  commit: () => commandResult('COMMIT'),
   create,
   delete: (session, parser) => {
     parser.expect('from')
@@ -88,7 +86,6 @@ const handlers: { readonly [keyword: string]: StatementHandler } = {
   flush: () => commandResult('FLUSH'),
   grant: () => commandResult('GRANT'),
   insert,
-  rollback: () => commandResult('ROLLBACK'),
   select: (session, parser) => select(session, parser, (name, at) => findTable(session, name, at)),
   set: ({ sessions, isMysql }, { sql }) => {
     const limit = /global[\s.]+max_connections\s*=\s*(\d+)/i.exec(sql)?.[1]
@@ -96,7 +93,7 @@ const handlers: { readonly [keyword: string]: StatementHandler } = {
     return commandResult('SET')
   },
   show,
-  start: () => commandResult('START TRANSACTION'),
+  start: () => commandResult('START'),
   truncate: (session, parser) => {
     parser.take('table')
     parseTableName(session, parser).rows = []
@@ -112,12 +109,16 @@ const handlers: { readonly [keyword: string]: StatementHandler } = {
       return { column, value: new ExpressionParser(parser, session).parse() }
     })
     const matchesWhere = parseWhere(session, parser)
-    const matched = table.rows.filter((row) => matchesWhere(toNamedRow(table, row)))
-    for (const row of matched) {
+    let count = 0
+    table.rows = table.rows.map((row) => {
       const before = toNamedRow(table, row)
-      for (const { column, value } of changes) row[column] = value(before, [])
-    }
-    return commandResult(`UPDATE ${matched.length}`, matched.length)
+      if (!matchesWhere(before)) return row
+      count++
+      const updated = [...row]
+      for (const { column, value } of changes) updated[column] = value(before, [])
+      return updated
+    })
+    return commandResult(`UPDATE ${count}`, count)
   },
   use: (session, parser) => {
     const name = parser.databaseName()
@@ -149,21 +150,31 @@ function findTable(session: SqlSession, qualifiedName: string, at: number): Tabl
   return table ?? throwSqlError({ kind: 'no table', name: qualifiedName, at })
 }
 
+const idleStates = { open: 'idle in transaction', aborted: 'idle in transaction (aborted)' }
+
 /** Returns one of the PostgreSQL catalogs that scripts and administrators query. */
 function catalogTable(session: SqlSession, name: string): Table | undefined {
   if (session.isMysql || !/^pg_(database|roles|stat_activity)$/.test(name)) return undefined
   const table = (names: string, rows: Value[][]) => {
     const column = { type: 'name', isKey: false, isNeeded: false, counts: false }
-    return { name, columns: names.split(' ').map((name) => ({ ...column, name })), rows, last: 0 }
+    return {
+      name,
+      columns: names.split(' ').map((name) => ({ ...column, name })),
+      rows,
+      sequence: { last: 0 },
+    }
   }
   const keysOf = (all: ReadonlyMap<string, unknown>) => [...all.keys()].map((key) => [key])
   if (name === 'pg_roles') return table('rolname', keysOf(session.accounts))
   if (name === 'pg_database') return table('datname', keysOf(session.databases))
-  const rows = [...session.sessions.values()].map(({ id, login, query, reply }): Value[] => {
-    const waiting = reply?.done === false ? ['active', 'PgSleep'] : ['idle', 'ClientRead']
-    const state = id === session.client?.id ? ['active', null] : waiting
-    return [id, 'client backend', query, query && 'psql', ...login, ...state]
-  })
+  const rows = [...session.sessions.values()].map(
+    ({ id, login, query, reply, transaction }): Value[] => {
+      const idle = transaction ? idleStates[transaction] : 'idle'
+      const waiting = reply?.done === false ? ['active', 'PgSleep'] : [idle, 'ClientRead']
+      const state = id === session.client?.id ? ['active', null] : waiting
+      return [id, 'client backend', query, query && 'psql', ...login, ...state]
+    },
+  )
   const others =
     'checkpointer,background writer,walwriter,autovacuum launcher,logical replication launcher'
   rows.push(...others.split(',').map((type, i) => [60 + i, type, '', '']))
@@ -215,14 +226,14 @@ function create(session: SqlSession, parser: SqlParser): Result {
       notice: `relation "${name}" already exists, skipping`,
     }
   }
-  const table: Table = { name, columns: [], rows: [], last: 0 }
+  const table: Table = { name, columns: [], rows: [], sequence: { last: 0 } }
   parser.expect('(')
   parser.list(() => {
     const isConstraint = /^(primary|foreign|unique|constraint|key|index|check)$/.test(
       parser.peek.text,
     )
     if (!isConstraint) {
-      table.columns.push(parseColumn(session, parser))
+      table.columns = [...table.columns, parseColumn(session, parser)]
       return
     }
     const keys = /^primary\s+key\s*\(([^)]*)\)/i.exec(parser.skipTo(',', ')'))?.[1]
@@ -300,7 +311,7 @@ function insert(session: SqlSession, parser: SqlParser): Result {
   })
   for (const row of rows) checkKeys(table, row)
   const ignoresConflicts = parser.take('on', 'conflict') && parser.take('do', 'nothing')
-  if (!ignoresConflicts) table.rows.push(...rows.map((row) => [...row]))
+  if (!ignoresConflicts) table.rows = [...table.rows, ...rows]
   const returned = parser.take('returning')
     ? table.columns.filter(({ name }) => parser.take('*') || parser.take(name) || parser.take(','))
     : []
@@ -329,8 +340,8 @@ function buildRow(
     const valueIndex = columnIndexes.indexOf(i)
     const value =
       valueIndex < 0 || valueIndex >= values.length ? undefined : (values[valueIndex] as Value)
-    if (column.counts && (value === undefined || value === null)) return ++table.last
-    if (column.counts) table.last = Math.max(table.last, Number(value))
+    if (column.counts && (value === undefined || value === null)) return ++table.sequence.last
+    if (column.counts) table.sequence.last = Math.max(table.sequence.last, Number(value))
     return value === undefined ? (column.initial?.() ?? null) : coerce(value, column)
   })
   table.columns.forEach(({ name, isNeeded }, i) => {

@@ -19,7 +19,12 @@ export type SqlErrorReason =
       readonly table: string
     }
   | { readonly kind: 'write'; readonly file: string; readonly errno: Errno }
-  | { readonly kind: 'other'; readonly text: string }
+  | { readonly kind: 'transaction' | 'other'; readonly text: string }
+
+export const abortedError: SqlErrorReason = {
+  kind: 'transaction',
+  text: 'current transaction is aborted, commands ignored until end of transaction block',
+}
 
 export class SqlError extends ProgramError {
   readonly reason: SqlErrorReason

@@ -69,9 +69,10 @@ export function* runInitScript(
   const server = new Server(process)
   server.listen(port, {
     name: 'temporary server',
-    onMessage: ({ protocol, text }) => {
+    onMessage: ({ protocol, text, connection }) => {
       if (protocol !== 'postgres' && protocol !== 'mysql') return ''
-      return JSON.stringify(data.run({ ...(JSON.parse(text) as SqlRequest), isSetup: true }))
+      const request = { ...(JSON.parse(text) as SqlRequest), isSetup: true }
+      return JSON.stringify(data.run(request, connection))
     },
   })
   bindSocket(process, socket, { port })

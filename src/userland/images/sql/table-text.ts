@@ -50,8 +50,13 @@ export function psqlTable(
 }
 
 /** Formats a result set as the bordered table that the `mysql` client prints on a terminal. */
-export function mysqlTable(resultSet: ResultSet, formatCell: (value: Value) => string): string {
-  const widths = columnWidths(resultSet, formatCell)
+export function mysqlTable(
+  resultSet: ResultSet,
+  formatCell: (value: Value) => string,
+  omitsHead: boolean,
+): string {
+  const columns = resultSet.columns.map((name) => (omitsHead ? '' : name))
+  const widths = columnWidths({ ...resultSet, columns }, formatCell)
   const line = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+\n`
   const head = resultSet.columns.map((name, i) => ` ${name.padEnd(widths[i] as number)} |`).join('')
   const body = resultSet.rows.map((row) => {
@@ -61,5 +66,5 @@ export function mysqlTable(resultSet: ResultSet, formatCell: (value: Value) => s
     })
     return `|${cells.join('')}\n`
   })
-  return `${line}|${head}\n${line}${body.join('')}${line}`
+  return `${omitsHead ? '' : `${line}|${head}\n`}${line}${body.join('')}${line}`
 }

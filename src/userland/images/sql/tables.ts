@@ -1,3 +1,4 @@
+import type { Accounts } from './accounts'
 import type { Value } from './values'
 
 /** A table column. Its fields are serialized by name into the database's data file. */
@@ -16,15 +17,24 @@ export interface Column {
   readonly initial?: () => Value
 }
 
+/** A statement replaces the arrays and rows that it changes, because transactions share the others. */
 export interface Table {
   readonly name: string
-  readonly columns: Column[]
-  rows: Value[][]
-  /** The table's latest auto-increment value. */
-  last: number
+  columns: readonly Column[]
+  rows: readonly (readonly Value[])[]
+  /** The latest auto-increment value. All copies share it, so a rollback doesn't reset it. */
+  readonly sequence: { last: number }
 }
 
+type StoredTable = Omit<Table, 'sequence'> & Table['sequence']
+
 export type Databases = Map<string, Map<string, Table>>
+
+/** What a SQL server keeps in its data file. */
+export interface Contents {
+  readonly databases: Databases
+  readonly accounts: Accounts
+}
 
 export interface Result {
   /** PostgreSQL's command tag for the statement, such as `INSERT 0 1`. */
@@ -34,22 +44,39 @@ export interface Result {
   readonly columns?: readonly string[]
   readonly rows?: readonly (readonly Value[])[]
   readonly notice?: string
+  /** Only psql prints it. */
+  readonly warning?: string
 }
 
 export function newDatabase(): Map<string, Table> {
   return new Map()
 }
 
+export function copyContents({ databases, accounts }: Contents): Contents {
+  const copyTables = (tables: Map<string, Table>) =>
+    new Map([...tables].map(([name, table]) => [name, { ...table }]))
+  return {
+    databases: new Map([...databases].map(([name, tables]) => [name, copyTables(tables)])),
+    accounts: new Map(accounts),
+  }
+}
+
 /** Serializes databases as JSON, which leaves out the functions that evaluate defaults. */
 export function dump(databases: Databases): string {
-  return JSON.stringify([...databases].map(([name, tables]) => [name, [...tables.values()]]))
+  const store = ({ sequence, ...table }: Table): StoredTable => ({ ...table, ...sequence })
+  return JSON.stringify(
+    [...databases].map(([name, tables]) => [name, [...tables.values()].map(store)]),
+  )
 }
 
 export function restore(text: string, parseDefault: (sql: string) => () => Value): Databases {
-  const serialized = JSON.parse(text) as readonly (readonly [string, readonly Table[]])[]
+  const serialized = JSON.parse(text) as readonly (readonly [string, readonly StoredTable[]])[]
   const restoreColumn = (column: Column): Column =>
     column.defaultSql ? { ...column, initial: parseDefault(column.defaultSql) } : column
-  const restoreTable = (table: Table) =>
-    [table.name, { ...table, columns: table.columns.map(restoreColumn) }] as const
+  const restoreTable = ({ last, ...table }: StoredTable) =>
+    [
+      table.name,
+      { ...table, columns: table.columns.map(restoreColumn), sequence: { last } },
+    ] as const
   return new Map(serialized.map(([name, tables]) => [name, new Map(tables.map(restoreTable))]))
 }
