@@ -29,6 +29,8 @@ export interface PageAction extends UiAction {
   readonly help?: string
   /** Other words by which the command palette finds the action, separated by spaces. */
   readonly keywords?: string
+  /** The word for what the action changes, which a query needs for Enter to run it. Undefined if none is needed. */
+  readonly objectName?: string
 }
 
 /** The section of a subject's menu in which an action is listed. */

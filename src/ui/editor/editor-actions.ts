@@ -78,6 +78,7 @@ export function editorActions(page: Page): readonly PageAction[] {
     {
       id: 'delete-manifest',
       label: `Delete the objects in the ${app ? 'app' : 'manifest'}`,
+      objectName: app ? 'app' : 'manifest',
       run: () => requestEditorAction(page, 'delete'),
     },
     {

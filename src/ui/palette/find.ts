@@ -7,7 +7,14 @@ import { openAnswer } from '../commands/answers'
 import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'
 import { fuzzyScore, isWordByWord, wordsOf } from './fuzzy'
-import { actionCommands, goCommand, type PaletteTarget, scaleCommands } from './targets'
+import {
+  actionCommands,
+  asksForActionOn,
+  goCommand,
+  type PaletteCommand,
+  type PaletteTarget,
+  scaleCommands,
+} from './targets'
 
 const SHOWN_MAX = 60
 const GO_MAX = 30
@@ -27,7 +34,7 @@ const GO_POINTS = { singleWord: 5, multipleWords: -10 }
 const RELATIVE_SCORE_MIN = 0.4
 
 export interface PaletteResult {
-  readonly command: PageAction
+  readonly command: PaletteCommand
   /** The heading of the palette section that lists the command. */
   readonly heading: string
   /** True if each word of the query begins a word of the command, which then comes before any answer. */
@@ -128,6 +135,13 @@ export function withAnswers(
   // Without an example or a lesson, the manual comes last.
   const at = answers[0]?.kind === 'manual' ? commands.length : count
   return commands.toSpliced(at, 0, ...results)
+}
+
+/** Whether Enter may run the first result. An action on an object needs that object's name. */
+export function preselectsFirst([first]: readonly PaletteResult[], query: string): boolean {
+  const { target, objectName } = first?.command ?? {}
+  const words = wordsOf(query)
+  return target ? asksForActionOn(target, words) : !objectName || words.includes(objectName)
 }
 
 function goCommands(

@@ -10,6 +10,7 @@ import { useCapability } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'
 import {
   type PaletteResult,
+  preselectsFirst,
   recentIds,
   recordRecentCommand,
   searchCommands,
@@ -93,6 +94,9 @@ function usePaletteSearch(props: Props) {
   }
 }
 
+const NO_SELECTION = -1
+const CHOICE_ADVICE = "Choose an action from the list, or add its object's name."
+
 const STEPS: { readonly [key: string]: number } = {
   ArrowDown: 1,
   ArrowUp: -1,
@@ -102,13 +106,15 @@ const STEPS: { readonly [key: string]: number } = {
 
 function Search({ onDone, ...props }: Props & { onDone(): void }) {
   const { query, setQuery, found, isLoading, excuse } = usePaletteSearch(props)
-  const [selectedIndex, setSelectedIndex] = useState(0)
+  const [selectedIndex, setSelectedIndex] = useState<number>()
   const id = useId()
   const { spec, lab } = useSession()
   const named = spec.installer && lab.get()?.machines.findLast(actsAsWorker)?.id
   const worker = named ?? (isExam(spec) ? 'node01' : 'worker-2')
   const example = useCapability('faults') ? `power off ${worker}` : 'go to web'
-  const current = Math.min(selectedIndex, found.length - 1)
+  const isPreselected = preselectsFirst(found, query)
+  const current = Math.min(selectedIndex ?? (isPreselected ? 0 : NO_SELECTION), found.length - 1)
+  const advice = isPreselected || query === '' ? excuse : CHOICE_ADVICE
   const run = (index: number) => {
     const { command, answer } = found[index] ?? {}
     if (!command || command.disabled) return
@@ -143,7 +149,7 @@ function Search({ onDone, ...props }: Props & { onDone(): void }) {
         aria-expanded="true"
         aria-autocomplete="list"
         aria-controls={id}
-        aria-activedescendant={found.length > 0 ? `${id}-${current}` : undefined}
+        aria-activedescendant={current === NO_SELECTION ? undefined : `${id}-${current}`}
         // biome-ignore lint/a11y/noAutofocus: the user opens the palette in order to type
         autoFocus
         spellCheck={false}
@@ -153,13 +159,13 @@ function Search({ onDone, ...props }: Props & { onDone(): void }) {
         value={query}
         onChange={(event) => {
           setQuery(event.target.value)
-          setSelectedIndex(0)
+          setSelectedIndex(undefined)
           setIsEntered(false)
         }}
         onKeyDown={onKeyDown}
       />
-      <p className={excuse ? 'px-4 pt-3 text-sm text-muted' : 'sr-only'} role="status">
-        {isLoading ? 'Searching…' : (excuse ?? `${found.length} found`)}
+      <p className={advice ? 'px-4 pt-3 text-sm text-muted' : 'sr-only'} role="status">
+        {isLoading ? 'Searching…' : (advice ?? `${found.length} found`)}
       </p>
       <Results
         id={id}
@@ -176,6 +182,7 @@ function Search({ onDone, ...props }: Props & { onDone(): void }) {
 /** Moves the selected index by `step`. Single steps wrap around; page steps stop at the ends. */
 function moveSelection(current: number, step: number, count: number): number {
   if (count === 0) return 0
+  if (current === NO_SELECTION) return step > 0 ? 0 : count - 1
   if (Math.abs(step) === 1) return (current + step + count) % count
   return Math.min(count - 1, Math.max(0, current + step))
 }

@@ -20,7 +20,7 @@ import { areMastersHidden } from '../session/view/curtain-state'
 import { OPENED_COMPONENTS } from '../session/view/direction-state'
 import { showDetails } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
-import { fuzzyScore } from './fuzzy'
+import { fuzzyScore, wordsOf } from './fuzzy'
 
 /** A machine, object or cloud provider that the command palette can go to and offer actions for. */
 export interface PaletteTarget {
@@ -29,12 +29,19 @@ export interface PaletteTarget {
   readonly title: string
   /** The target's name in lowercase, for matching. */
   readonly name: string
+  /** The machine of a component, which tells it apart from those of the same name. */
+  readonly machine?: string
   readonly namespace: string
   /**
    * Whether the stage hides the target, like a system pod. Its actions are offered only if the
    * query names it.
    */
   readonly hidden?: boolean
+}
+
+export interface PaletteCommand extends PageAction {
+  /** The object that the command acts on. Undefined if it has none, or only goes to it. */
+  readonly target?: PaletteTarget
 }
 
 /** The palette offers actions for at most this many of the targets that the query names. */
@@ -69,7 +76,8 @@ export function paletteTargets(session: Session): readonly PaletteTarget[] {
     if (!host || hidesMasters) return []
     const { label } = componentCatalog[id]
     const subject = componentSubject(host.id, id)
-    return [{ subject, title: `${label} on ${host.id}`, name: label.toLowerCase(), namespace: '' }]
+    const title = `${label} on ${host.id}`
+    return [{ subject, title, name: label.toLowerCase(), machine: host.id, namespace: '' }]
   })
   const objects = (all: readonly KubeObject[], kind: string, apiVersion: string): PaletteTarget[] =>
     all.map((object) => {
@@ -129,7 +137,7 @@ export function actionCommands(
   session: Session,
   targets: readonly PaletteTarget[],
   words: readonly string[],
-): PageAction[] {
+): PaletteCommand[] {
   const named = targets
     .map((target) => ({ one: target, points: nameScore(target, words) }))
     .filter(({ points }) => points > 0)
@@ -168,9 +176,17 @@ function nameScore({ name, hidden }: PaletteTarget, words: readonly string[]): n
   return best
 }
 
-function commandsOf(session: Session, { subject, title, namespace }: PaletteTarget): PageAction[] {
+/** Whether a query has the target's whole name, and another word that can be an action's. */
+export function asksForActionOn(target: PaletteTarget, words: readonly string[]): boolean {
+  const titleWords = wordsOf(inNamespace(target.title, target.namespace))
+  const isNamed = words.includes(target.machine ?? target.name)
+  return isNamed && words.some((word) => !titleWords.includes(word))
+}
+
+function commandsOf(session: Session, target: PaletteTarget): PaletteCommand[] {
+  const { subject, title, namespace } = target
   const group = inNamespace(title, namespace)
-  const toCommands = (action: ObjectAction): PageAction[] =>
+  const toCommands = (action: ObjectAction): PaletteCommand[] =>
     action.children && !action.disabled
       ? action.children.flatMap(toCommands)
       : [
@@ -180,6 +196,7 @@ function commandsOf(session: Session, { subject, title, namespace }: PaletteTarg
             group,
             disabled: action.disabled,
             run: action.run,
+            target,
           },
         ]
   return actionsFor(session, subject)

@@ -76,7 +76,8 @@ export function zoneActions(session: Session): readonly PageAction[] {
     const target = power === 'off' ? 'on' : 'off'
     const id = `power-${target}-zone ${zone}`
     if (actions.has(id)) continue
-    actions.set(id, { ...zoneAction(session, zone, target), id, keywords: 'outage failure' })
+    const action = zoneAction(session, zone, target)
+    actions.set(id, { ...action, id, keywords: 'outage failure', objectName: zone })
   }
   return inGroup('Cluster', [...actions.values()])
 }
