@@ -1,5 +1,13 @@
 import type { LucideIcon } from 'lucide-react'
-import { type KeyboardEvent, type ReactNode, Suspense, useEffect, useRef, useState } from 'react'
+import {
+  type KeyboardEvent,
+  type ReactNode,
+  Suspense,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react'
 import { isFocusedByPointer } from '../input/modality'
 import { lazyComponent } from '../loading/lazy-component'
 
@@ -65,7 +73,7 @@ export function MenuButton({ label, groups, className, testId, children }: Props
         {children}
       </button>
       {shown && (
-        <Suspense>
+        <Suspense fallback={<PendingMenu onCancel={() => setShown(undefined)} />}>
           <MenuList
             label={label}
             groups={shown}
@@ -82,4 +90,23 @@ export function MenuButton({ label, groups, className, testId, children }: Props
       )}
     </>
   )
+}
+
+/** Cancels a menu whose code is still loading, on Escape or once the user turns to something else. */
+function PendingMenu({ onCancel }: { onCancel(): void }) {
+  // The listeners must be gone before the loaded menu takes the focus.
+  useLayoutEffect(() => {
+    const listening = new AbortController()
+    const options = { capture: true, signal: listening.signal }
+    const onKeyDown = (event: globalThis.KeyboardEvent) => {
+      if (event.key !== 'Escape') return
+      event.stopPropagation()
+      onCancel()
+    }
+    addEventListener('keydown', onKeyDown, options)
+    addEventListener('pointerdown', onCancel, options)
+    addEventListener('focusin', onCancel, options)
+    return () => listening.abort()
+  }, [onCancel])
+  return null
 }
