@@ -86,6 +86,13 @@ export function notifyDone(session: Session, done: DoneNotice): void {
   } else if (undo) pushAction(session, { notice, ...undo })
 }
 
+/** Removes the action with this `undo` from the history, because it has failed or is reported again. */
+export function withdrawUndo(session: Session, undo: UndoableAction['undo']): void {
+  undoHistoryStore(session).setState(({ actions }) => ({
+    actions: actions.filter((action) => !isUndoable(action) || action.undo !== undo),
+  }))
+}
+
 function pushAction(session: Session, action: DoneAction): void {
   undoHistoryStore(session).setState(({ actions }) => ({
     actions: [...actions, action].slice(-ACTIONS_MAX),

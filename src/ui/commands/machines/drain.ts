@@ -7,14 +7,14 @@ import { anySignal } from '../../base/any-signal'
 import { viewsOf } from '../../kinds/cluster/views'
 import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
 import { evictionBlockReason } from '../../kinds/workloads/pod-disruption-budget'
-import { type Session, timeOf } from '../../session/owners/session'
+import type { Session } from '../../session/owners/session'
 import { perSession, sessionStore } from '../../session/owners/stores'
 import { startKubectl } from '../kubectl'
 import { stripErrorPrefix } from '../program'
 import { isSuccess } from '../requests'
-import { notifyDone } from '../undo-history'
+import { latestUndoable, notifyDone, withdrawUndo } from '../undo-history'
 import { virtualWait } from '../virtual-wait'
-import { patchCordon } from './machine-commands'
+import { patchCordon, subjectOfMachine } from './machine-commands'
 
 /** The progress of a node drain. */
 export interface Drain {
@@ -92,8 +92,7 @@ export async function drain(session: Session, node: string): Promise<void> {
   lastDrainId += 1
   const id = lastDrainId
   const plan = drainPlan(viewsOf(session).podsByNode.get().get(node) ?? [])
-  const wasCordoned = session.cluster.nodes.get(node)?.spec?.unschedulable === true
-  const start = { wasCordoned, before: timeOf(session) }
+  const report = drainReporter(session, id, node)
   const force = plan.unmanaged.length > 0 ? ['--force'] : []
   const args = ['drain', node, '--ignore-daemonsets', '--delete-emptydir-data', ...force]
   const drainEnd = new AbortController()
@@ -113,7 +112,7 @@ export async function drain(session: Session, node: string): Promise<void> {
       keys.add(key)
       updateDrain(session, id, count)
     } else if (/^node\/\S+ (already )?cordoned$/.test(line)) {
-      notifyDrain(session, node, { text: `Draining ${node}. It's cordoned.`, ...start })
+      report(`Draining ${node}. It's cordoned.`)
     } else handleOutputLine(session, id, line)
   }
   const running = startKubectl(session, args, { onStart, onLine })
@@ -133,7 +132,7 @@ export async function drain(session: Session, node: string): Promise<void> {
     })
   }
   if (code === 0) updateDrain(session, id, ({ total }) => ({ evicted: total }))
-  finish(session, id, { cancelled, ...start })
+  finish(session, id, { cancelled, report })
 }
 
 const EVICTION_BLOCKED =
@@ -181,13 +180,6 @@ async function pollTerminating(
   }
 }
 
-/** The state before a drain, which determines whether it can be undone. */
-interface DrainStart {
-  readonly wasCordoned: boolean
-  /** When the drain started, in virtual microseconds. */
-  readonly before: number
-}
-
 function addDrain(
   session: Session,
   start: Pick<Drain, 'id' | 'node' | 'total' | 'system' | 'skipped'>,
@@ -215,7 +207,7 @@ function updateDrain(
 function finish(
   session: Session,
   id: number,
-  { cancelled, ...start }: DrainStart & { readonly cancelled: boolean },
+  { cancelled, report }: { readonly cancelled: boolean; report(text: string): void },
 ): void {
   const ended = drainsStore(session)
     .getState()
@@ -229,7 +221,7 @@ function finish(
   const text = cancelled
     ? `Canceled draining ${node} after ${evicted} of ${total} pods. It stays cordoned.`
     : `node/${node} drained: ${pods} evicted.${systemPodsText(ended)}`
-  notifyDrain(session, node, { text, ...start })
+  report(text)
 }
 
 /** Explains why a drain counts more pods than the stage shows, after a space. Empty if it doesn't. */
@@ -239,23 +231,28 @@ export function systemPodsText({ system, total }: Drain): string {
   return ` ${which} ${system === 1 ? 'is a system pod' : 'are system pods'}.`
 }
 
-function notifyDrain(
-  session: Session,
-  node: string,
-  { text, wasCordoned, before }: DrainStart & { readonly text: string },
-): void {
-  const subject = { kind: 'machine', key: node } as const
-  if (wasCordoned) {
-    const final = { why: "You can't undo evictions.", before }
-    notifyDone(session, { text, subject, final })
-    return
-  }
+/**
+ * Returns the function that reports a drain's progress. All its notices share one Undo, which ends
+ * the drain and uncordons the node. That replaces the Undo of a Cordon just before the drain.
+ */
+function drainReporter(session: Session, id: number, node: string): (text: string) => void {
+  const subject = subjectOfMachine(node)
+  const uncordon = `uncordon ${node}`
+  let isUndone = false
   const undo = async () => {
+    isUndone = true
+    cancelDrain(session, id)
     if (!(await patchCordon(session, node, false))) return
-    const undoneText = `node/${node} uncordoned. Evicted pods don't move back.`
-    notifyDone(session, { text: undoneText, subject })
+    notifyDone(session, { text: `node/${node} uncordoned. Evicted pods don't move back.`, subject })
   }
-  notifyDone(session, { text, subject, undo: { undoes: `uncordon ${node}`, undo } })
+  return (text) => {
+    if (isUndone) return
+    withdrawUndo(session, undo)
+    const previous = latestUndoable(session)
+    if (previous?.undoes === uncordon) withdrawUndo(session, previous.undo)
+    const undoes = cancelsOf(session).has(id) ? `cancel the drain and ${uncordon}` : uncordon
+    notifyDone(session, { text, subject, undo: { undoes, undo } })
+  }
 }
 
 function without(blocked: Drain['blocked'], name: string): Drain['blocked'] {
