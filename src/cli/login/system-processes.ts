@@ -56,9 +56,9 @@ function typicalUse(name: string, age: Micros): Partial<ListedProcess> {
 }
 
 function serviceProcess(computer: Computer, unit: UnitState): ListedProcess[] {
-  const { name, process, pid, args, since: startedAt } = unit
+  const { program, process, pid, args, since: startedAt } = unit
   if (process?.status !== 'running' || args.length === 0) return []
-  const use = typicalUse(name, computer.now() - startedAt)
+  const use = typicalUse(program, computer.now() - startedAt)
   return [daemon(computer, { pid, args, startedAt, signal: exitOnSignal(process), ...use })]
 }
 

@@ -8,6 +8,8 @@ export const systemdName = 'systemd'
 
 export interface UnitState {
   readonly name: string
+  /** The name of the unit's process. */
+  readonly program: string
   readonly description: string
   /** The unit file and the drop-ins, as systemd last loaded them. */
   readonly files: readonly UnitFile[]

@@ -8,6 +8,8 @@ import { newLink } from '../../userland/files/node'
 
 export interface Unit {
   readonly name: string
+  /** The name of the unit's process. Undefined if that is `name`. */
+  readonly program?: string
   /** Creates the unit's process. `args` is its command line, after the unit files were applied. */
   readonly factory: (env: ProcessEnv, args: readonly string[]) => ReturnType<ProcessFactory>
   /**

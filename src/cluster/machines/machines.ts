@@ -41,6 +41,7 @@ import { runtimeKinds } from '../../node/runtime/runtime-kind'
 import type { Machine, MachineSpec } from '../../sim/machine'
 import type { Simulation } from '../../sim/simulation'
 import { type Micros, seconds } from '../../sim/time'
+import { unitNameOf } from '../../std/unit-name'
 import type { FileList } from '../../userland/files/build'
 import {
   installFiles,
@@ -341,7 +342,12 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
       }),
     },
     sshdUnit(deps, node),
-    { name: kind.process, factory: runtime, command: kind.command },
+    {
+      name: unitNameOf(kind.process),
+      program: kind.process,
+      factory: runtime,
+      command: kind.command,
+    },
     agent,
   ]
   if (node.master !== undefined) {

@@ -146,10 +146,11 @@ class Supervisor implements Process, Systemd {
   units(): readonly UnitState[] {
     return this.#units.map((record) => {
       const { unit, ...state } = record
-      const { name, description = name } = unit
+      const { name, program = name, description = name } = unit
       return {
         ...state,
         name,
+        program,
         description,
         get files() {
           return filesOf(record)
@@ -202,7 +203,7 @@ class Supervisor implements Process, Systemd {
     } else onNote('unit.started', `Started ${unit.name}`)
     const factory: ProcessFactory = (env) =>
       error ? { start: () => env.exit(execFailed) } : unit.factory(env, args)
-    record.process = host.start(unit.name, factory, onNote)
+    record.process = host.start(unit.program ?? unit.name, factory, onNote)
     record.process.exited.onDone((code) => this.#onExit(record, code))
   }
 
@@ -243,10 +244,11 @@ class Supervisor implements Process, Systemd {
    * Returns a listener that writes the log entries of a unit's process (`env.note`) to the systemd
    * journal.
    */
-  #journalListener({ unit: { name }, pid }: UnitRecord): NoteListener {
+  #journalListener({ unit: { name, program = name }, pid }: UnitRecord): NoteListener {
     const { clock } = this.#env
     return (kind, detail) => {
-      this.journal.add(new LazyJournalLine({ at: clock.wall(), unit: name, pid }, kind, detail))
+      const from = { at: clock.wall(), unit: name, identifier: program, pid }
+      this.journal.add(new LazyJournalLine(from, kind, detail))
     }
   }
 }
@@ -257,23 +259,21 @@ class Supervisor implements Process, Systemd {
 class LazyJournalLine implements JournalLine {
   readonly at: Micros
   readonly unit: string
+  readonly identifier: string
   readonly pid: number
   readonly #kind: string
   readonly #detail: string
 
-  constructor(from: Pick<JournalLine, 'at' | 'unit' | 'pid'>, kind: string, detail: string) {
+  constructor(from: Omit<JournalLine, 'text'>, kind: string, detail: string) {
     this.at = from.at
     this.unit = from.unit
+    this.identifier = from.identifier
     this.pid = from.pid
     this.#kind = kind
     this.#detail = detail
   }
 
-  get identifier(): string {
-    return this.unit
-  }
-
   get text(): string {
-    return formatComponentLine(this.unit, this.at, this.#kind, this.#detail)
+    return formatComponentLine(this.identifier, this.at, this.#kind, this.#detail)
   }
 }

@@ -35,9 +35,11 @@ export function processLogTail(
   state: ContainerRun['state'],
 ): string | undefined {
   const systemd = machine.find(systemdName) as Systemd | undefined
-  const unit = systemd?.units().find((one) => one.name === name)
+  const unit = systemd?.units().find((one) => one.program === name)
   if (systemd && unit) {
-    const lines = systemd.journal.lines.filter((one) => one.unit === name && one.pid === unit.pid)
+    const lines = systemd.journal.lines.filter(
+      (one) => one.unit === unit.name && one.pid === unit.pid,
+    )
     return lines
       .slice(-journalLinesMax)
       .map(({ text }) => text)

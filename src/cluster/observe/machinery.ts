@@ -234,7 +234,7 @@ function processFacts(machine: Machine | undefined, name: string): ProcessFacts 
 /** A process belongs to a systemd unit, or else to a pod in kube-system. */
 function isRestartPending(machine: Machine, name: string): boolean {
   const units = (machine.find(systemdName) as Systemd | undefined)?.units()
-  const unit = units?.find((one) => one.name === name)
+  const unit = units?.find((one) => one.program === name)
   if (unit) return unit.state === 'activating'
   const kubelet = programOf<Kubelet>(machine, 'kubelet')
   if (!kubelet) return units?.some((one) => one.state === 'activating') === true

@@ -27,7 +27,7 @@ export function setupFacts(
       if (!files) return undefined
       const names = process === 'runtime' ? runtimeUnits : [process]
       const units = (machine.find(systemdName) as Systemd | undefined)?.units()
-      const unit = units?.find(({ name, isStopped }) => isStopped && names.includes(name))
+      const unit = units?.find(({ program, isStopped }) => isStopped && names.includes(program))
       if (unit?.load === 'masked') return 'masked'
       const isDisabled = unit?.files[0] && !isEnabled(files.for(root), unit.name)
       return isDisabled ? 'disabled' : undefined

@@ -48,9 +48,10 @@ export class MachineHistory {
   }
 }
 
+/** Names the units by their programs, as stored runs do. `systemctl` accepts those names too. */
 function stoppedUnitsOf(machine: Machine | undefined): readonly string[] {
   const process = machine?.process('systemd')
   if (process?.status !== 'running') return []
   const units = (process.program as unknown as Systemd).units()
-  return units.filter(({ isStopped }) => isStopped).map(({ name }) => name)
+  return units.filter(({ isStopped }) => isStopped).map(({ program }) => program)
 }

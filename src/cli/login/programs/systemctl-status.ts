@@ -44,14 +44,14 @@ function dropInLines({ files }: UnitState): string[] {
 }
 
 export function statusText(files: UserFiles, unit: UnitState, now: Micros): string {
-  const { name, description, state, process, since, pid, args } = unit
+  const { name, program, description, state, process, since, pid, args } = unit
   const code = process?.exited.done ? process.exited.value : undefined
   const hasFailed = state !== 'inactive' && Boolean(code)
   const result = hasFailed ? ` (Result: ${code === 137 ? 'signal' : 'exit-code'})` : ''
   const time = `${formatDate(since, '%a %F %T')} UTC; ${humanDuration(now - since)} ago`
   const active = `${state === 'failed' ? state : `${state} (${subStates[state]})`}${result}`
   const running = [
-    `   Main PID: ${pid} (${name.slice(0, 15)})`,
+    `   Main PID: ${pid} (${program.slice(0, 15)})`,
     `     CGroup: /system.slice/${name}.service`,
     `             └─${pid} ${args.join(' ')}`,
   ]

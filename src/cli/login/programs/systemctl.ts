@@ -5,6 +5,7 @@ import { type Task, wait } from '../../../sim/task'
 import { millis } from '../../../sim/time'
 import { bytesOf } from '../../../std/bytes'
 import { type Gap, recordError, refusedGap } from '../../../std/gap'
+import { unitNameOf } from '../../../std/unit-name'
 import type { UserFiles } from '../../../userland/files/file-system'
 import { machineFiles } from '../../../userland/files/machine-files'
 import { makePath } from '../../../userland/files/make-path'
@@ -32,6 +33,7 @@ const inactiveExitCode = 3
 const unknownUnitExitCode = 4
 const notFoundExitCode = 5
 const statusJournalLines = 10
+const dockerSocket = 'cri-docker.socket'
 
 const rules: OptionRules = {
   short: 'afln:p:qt:',
@@ -208,6 +210,15 @@ const actions: { readonly [verb: string]: UnitVerb } = {
   },
 }
 
+/**
+ * Docker's socket and service depend on each other, so they start and stop together. Stored runs
+ * call the service by its program's name.
+ */
+function serviceNameOf(operand: string, verb: string): string {
+  const isShared = operand === dockerSocket && ['start', 'stop', 'restart'].includes(verb)
+  return unitNameOf(operand.replace(isShared ? /\.socket$/ : /\.service$/, ''))
+}
+
 export function systemctl(env: ProcessEnv): Program {
   return function* (process) {
     const options = yield* parseOptions(process, rules)
@@ -219,7 +230,7 @@ export function systemctl(env: ProcessEnv): Program {
     }
     const call = { env, process, options, systemd, files: machineFiles(env).for(root) }
     const [verb = 'list-units', ...operands] = options.operands
-    const names = operands.map((name) => name.replace(/\.service$/, ''))
+    const names = operands.map((operand) => serviceNameOf(operand, verb))
     const isRoot = process.files.user.uid === 0
     if (verb === 'list-units' || verb === 'list-unit-files' || (verb === 'status' && !names[0])) {
       return yield* list(call, verb, names)
@@ -294,8 +305,10 @@ function* list({ process, options, systemd, files }: Call, verb: string, pattern
 
 /** Stops a unit, and waits until its process has exited. */
 export function* stopUnit({ host }: ProcessEnv, process: Process, name: string): Task<void> {
-  systemdOf(host)?.stop(name)
-  while (host.process(name)?.status === 'running') yield* wait(process.computer.sleep(millis(10)))
+  const systemd = systemdOf(host)
+  systemd?.stop(name)
+  const running = systemd?.units().find((unit) => unit.name === name)?.process
+  while (running?.status === 'running') yield* wait(process.computer.sleep(millis(10)))
 }
 
 export function* restartUnit(env: ProcessEnv, process: Process, name: string): Task<void> {
@@ -304,6 +317,13 @@ export function* restartUnit(env: ProcessEnv, process: Process, name: string): T
 }
 
 function* reportMissingUnit(call: Call, verb: string, name: string): Task<number> {
+  if (
+    name === dockerSocket &&
+    call.systemd.units().some((unit) => `${unit.name}.socket` === name)
+  ) {
+    const text = `Kubarium doesn't simulate systemctl ${verb} for ${name}. Use cri-docker.service.`
+    return yield* fail(call, refusedGap('operand', name, text))
+  }
   const service = `${name}.service`
   if (readUnitFiles(call.files, name).length > 0) {
     return yield* fail(

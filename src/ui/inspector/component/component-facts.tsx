@@ -1,6 +1,7 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
 import type { MachineState } from '../../../lab/state'
+import { unitNameOf } from '../../../std/unit-name'
 import { clockText } from '../../base/time'
 import { viewsOf } from '../../kinds/cluster/views'
 import {
@@ -88,7 +89,7 @@ function useProcessFacts({ machine, component }: Props): readonly Fact[] {
     facts.push([
       'Logs',
       <code key="logs" className="font-mono text-xs">
-        ssh {machine.id} journalctl -u {name}
+        ssh {machine.id} journalctl -u {unitNameOf(name)}
       </code>,
     ])
   } else if (pod) {

@@ -1,6 +1,7 @@
 import { type Task, wait } from '../../../../sim/task'
 import { type Micros, seconds } from '../../../../sim/time'
 import { textOf } from '../../../../std/bytes'
+import { unitNameOf } from '../../../../std/unit-name'
 import { formatDate } from '../../dates'
 import { bootHeader, journalPath } from '../../journal-path'
 import { type OptionRules, parseOptions, reportUnsimulated } from '../../options'
@@ -80,7 +81,7 @@ export function* journalctl(process: Process): Task<number> {
     ...(format === 'short' || format === 'cat' ? [] : [`--output=${format}`]),
     ...options.operands,
   ])
-  const units = options.values('u').map((name) => name.replace(/\.service$/, ''))
+  const units = options.values('u').map((name) => unitNameOf(name.replace(/\.service$/, '')))
   const readLines = () => selectEntries(process, { bootId, units, since, until })
   const formatEntry = ({ bootId, line }: Entry, previous: Entry | undefined) => {
     if (format === 'cat') return line.replace(/^.*?: /, '')
@@ -176,7 +177,7 @@ function timeOf({ computer }: Process, { line }: Entry): Micros {
 
 function selectEntries(process: Process, { bootId, units, since, until }: JournalFilter): Entry[] {
   const isFromUnit = (line: string) => (unit: string) =>
-    line.includes(` ${unit}[`) || line.includes(` ${unit}.service`)
+    unitNameOf(/ (\S+)\[/.exec(line)?.[1] ?? '') === unit || line.includes(` ${unit}.service`)
   const isInRange = (at: Micros) => at >= (since ?? at) && at <= (until ?? at)
   return readJournal(process)
     .filter((entry) => bootId === undefined || entry.bootId === bootId)
