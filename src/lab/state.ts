@@ -339,6 +339,8 @@ export interface MachineState {
    * `kubeadm reset`. Undefined otherwise.
    */
   readonly isReset?: true
+  /** The control plane's static pods whose manifests have left their directory. Undefined if none has. */
+  readonly movedManifests?: readonly string[]
   /** The image pulls that are in progress on the machine. */
   readonly pulls?: readonly PullState[]
   /**

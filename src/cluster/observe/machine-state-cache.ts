@@ -16,6 +16,8 @@ import { providerIp, storageArrayIp } from '../addresses'
  */
 const smallMachine = { cpu: '2', memory: '2Gi' }
 
+const staticPods = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
+
 const noLinks: readonly LinkState[] = []
 
 /**
@@ -27,6 +29,7 @@ interface StateInputs {
   readonly processes: number
   readonly diskSlowness: number
   readonly isReset: boolean
+  readonly movedManifests: readonly string[]
   readonly links: readonly LinkState[]
   readonly runtime: Containerd | undefined
   readonly pulls: Containerd['pulls'] | undefined
@@ -93,6 +96,7 @@ export class MachineStateCache {
       processes: machine.processVersion,
       diskSlowness: machine.disk.slowness,
       isReset: isReset(machine),
+      movedManifests: movedManifestsOf(machine),
       links: this.#links.get(machine.index) ?? noLinks,
       runtime,
       pulls: runtime?.pulls,
@@ -133,11 +137,21 @@ export function isReset(machine: Machine): boolean {
   return [configurationPath, kubeletKubeconfigPath].every((path) => wasRemoved(machine.disk, path))
 }
 
+/** A static pod that hasn't run since the boot counts only if its manifest waits in `/etc/kubernetes`. */
+function movedManifestsOf(machine: Machine): readonly string[] {
+  if (machine.spec.role !== 'master') return []
+  const lacks = (path: string) => wasRemoved(machine.disk, `/etc/kubernetes/${path}.yaml`)
+  return staticPods.filter(
+    (name) => lacks(`manifests/${name}`) && (machine.process(name) !== undefined || !lacks(name)),
+  )
+}
+
 function isSame(a: StateInputs, b: StateInputs): boolean {
   return (
     a.power === b.power &&
     a.processes === b.processes &&
     a.isReset === b.isReset &&
+    a.movedManifests.join() === b.movedManifests.join() &&
     a.diskSlowness === b.diskSlowness &&
     a.links === b.links &&
     a.runtime === b.runtime &&
@@ -148,7 +162,7 @@ function isSame(a: StateInputs, b: StateInputs): boolean {
 
 function computeState(
   machine: Machine,
-  { links, runtime, pulls, pods, isReset, diskSlowness }: StateInputs,
+  { links, runtime, pulls, pods, isReset, movedManifests, diskSlowness }: StateInputs,
 ): MachineState {
   const { id, ip, power, powerSince, spec, processes } = machine
   return {
@@ -170,6 +184,7 @@ function computeState(
     since: powerSince,
     ...(diskSlowness > 1 ? { diskLatencyMicros: diskSlowness * syncLatencyMicros } : {}),
     ...(isReset ? { isReset } : {}),
+    ...(movedManifests.length > 0 ? { movedManifests } : {}),
     ...(pulls && pulls.length > 0 ? { pulls } : {}),
     ...(pods >= 0 ? { pods: runtime ? podsOf(runtime) : [] } : {}),
   }

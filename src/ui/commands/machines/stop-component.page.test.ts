@@ -12,7 +12,7 @@ import {
 } from '../../kinds/machine/component-catalog'
 import { setExercise } from '../../session/teaching/spoilers'
 import { actionsFor } from '../actions'
-import { latestUndoable } from '../undo-history'
+import { latestUndoable, undoHistoryStore, undoLatest } from '../undo-history'
 
 const actionOf = (page: TestPage, machine: string, component: ComponentId, id: string) =>
   actionsFor(page.session, componentSubject(machine, component)).find((one) => one.id === id)
@@ -56,9 +56,9 @@ it.each<[string, Partial<ClusterSpec>, number]>([
       const stop = actionOf(page, id, component, 'stop')
       if (!stop) continue
       stop.run()
-      const start = () => actionOf(page, id, component, 'start')
-      await page.until(() => expect(start(), `${component} on ${id}`).toBeDefined())
+      await page.until(() => expect(runningOn(page, component)).not.toContain(id))
       await page.advance('30s')
+      expect(actionOf(page, id, component, 'start'), `${component} on ${id}`).toBeDefined()
       expect(runningOn(page, component), `${component} on ${id}`).not.toContain(id)
       await page.click('undo')
       await page.until(() => expect(runningOn(page, component)).toContain(id))
@@ -66,4 +66,35 @@ it.each<[string, Partial<ClusterSpec>, number]>([
     }
   }
   expect(stopped).toBe(count)
+})
+
+it('shows a Stop at once while the clock is paused, and ignores a second one', async () => {
+  const page = await renderPage({ spec: { masters: 1, workers: 1 } })
+  const action = (id: string) => actionOf(page, 'master-1', 'kube-scheduler', id)
+  const stop = action('stop')!
+  stop.run()
+  stop.run()
+  expect(action('start')).toBeDefined()
+  expect(latestUndoable(page.session)?.undoes).toBe('start kube-scheduler on master-1')
+  await page.shows(() => expect(page.text('notice')).toContain('Moved the manifest'))
+  expect(action('start')).toBeDefined()
+  expect(undoHistoryStore(page.session).getState().actions).toHaveLength(1)
+  await page.click('undo')
+  await page.shows(() => expect(page.text('notice')).toContain('back, so that'))
+  expect(action('stop')).toBeDefined()
+})
+
+it('undoes a Stop that is under way, and offers Start after a reboot', async () => {
+  const page = await renderPage({ spec: { workers: 1 } })
+  const action = (id: string) => actionOf(page, 'master-2', 'kube-scheduler', id)
+  action('stop')!.run()
+  undoLatest(page.session)
+  await page.until(() => expect(page.text('notice')).toContain('back, so that'))
+  expect(latestUndoable(page.session)).toBeUndefined()
+
+  action('stop')!.run()
+  await page.until(() => expect(runningOn(page, 'kube-scheduler')).not.toContain('master-2'))
+  await page.command({ type: 'restart', machine: 'master-2' }, { type: 'advance', by: '1m' })
+  action('start')!.run()
+  await page.until(() => expect(runningOn(page, 'kube-scheduler')).toContain('master-2'))
 })
