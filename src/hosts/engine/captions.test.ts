@@ -97,6 +97,19 @@ describe('captions', () => {
       time: (result?.time ?? 0) - captionWatchDelay,
     })
     const [last] = await session.command([next])
-    expect(last).toMatchObject({ ok: false, error: 'nothing happened within 15 min' })
+    expect(last).toMatchObject({ ok: false, error: 'nothing happened within 1 min' })
+  })
+
+  it('are awaited for long only while something is under way', async () => {
+    const { session, news } = await observe()
+    await session.command([createWeb, next, { type: 'powerOff', machine: 'worker-2' }, next, next])
+    expect(news().at(-1)?.text).toContain('evicted')
+    const stop = 'sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml /tmp'
+    await session.command([
+      type(`for n in 1 2 3; do ssh master-$n ${stop}; done; sleep 60`),
+      type('kubectl scale deployment web --replicas=4; sleep 60'),
+    ])
+    const [last] = await session.command([next])
+    expect(last).toMatchObject({ ok: false, error: 'nothing happened within 1 min' })
   })
 })

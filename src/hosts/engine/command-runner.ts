@@ -29,6 +29,7 @@ import {
   captionTimeout,
   captionWatchDelay,
   defaultSettleTimeout,
+  idleCaptionTimeout,
   pausedShellTimeout,
   resultPollInterval,
   settlePollInterval,
@@ -36,6 +37,7 @@ import {
   trafficRequestTimeout,
   typedLineTimeout,
 } from './timeouts'
+import { isUnderWay } from './under-way'
 
 type LineWait = Pick<TypedLine, 'session' | 'within' | 'endsWithStep'>
 type ClockActivity = 'advancing' | 'settling' | 'stepping'
@@ -240,12 +242,15 @@ export class CommandRunner {
   async #stepToCaption(): Promise<CommandResult> {
     const countNews = () => this.#driver.captions.countNews(this.#cluster.sim.now)
     const before = countNews()
-    const result = await this.#runClock('stepping', captionTimeout, {
-      reached: () => countNews() > before,
-      every: 'event',
-      timeoutError: `nothing happened within ${captionTimeout / minutes(1)} min`,
-    })
-    return result.ok ? this.#runClock('stepping', captionWatchDelay) : result
+    for (let waited = idleCaptionTimeout; ; waited += idleCaptionTimeout) {
+      const timeoutError = `nothing happened within ${waited / minutes(1)} min`
+      const reached = () => countNews() > before
+      const condition = { reached, every: 'event', timeoutError } as const
+      const result = await this.#runClock('stepping', idleCaptionTimeout, condition)
+      if (result.ok) return this.#runClock('stepping', captionWatchDelay)
+      const mayGoOn = result.error === timeoutError && waited < captionTimeout
+      if (!mayGoOn || !isUnderWay(this.#driver.state())) return result
+    }
   }
 
   async #stepToWrite(): Promise<CommandResult> {

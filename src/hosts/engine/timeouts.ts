@@ -21,6 +21,8 @@ export const nextRowTimeout = minutes(10)
  * deadline, and than the cluster autoscaler's delay before it removes a node.
  */
 export const captionTimeout = minutes(15)
+/** How long it waits in a cluster in which nothing is under way. */
+export const idleCaptionTimeout = minutes(1)
 /**
  * How far a `step` runs past its caption. A caption is written at a commit, and the stage agrees with it
  * only after the watch events have arrived.
