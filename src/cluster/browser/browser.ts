@@ -109,7 +109,8 @@ export class Browser {
     const isTypo = load.status === 'ERR_NAME_NOT_RESOLVED' && loads.length === 1
     const isVisit = exchange && !load.certificate && !load.needsLogin && !isTypo
     const status = typeof exchange?.result === 'object' ? exchange.result.status : 0
-    traffic.endLoad(isVisit ? { status, hops: load.lostForward ? [] : exchange.hops } : undefined)
+    if (load.lostForward) traffic.endLostLoad()
+    else traffic.endLoad(isVisit ? { status, hops: exchange.hops } : undefined)
     if (isVisit && hasFailed(load)) {
       const count = (this.#tab.failures?.count ?? 0) + 1
       this.#tab = { ...this.#tab, failures: { count, latest: load, at: sim.now } }

@@ -45,8 +45,9 @@ it('blames a port-forward that ended with its pod, until another runs', () => {
   for (const time of [5, 60]) {
     lab.advance(seconds(time))
     expect(alarms()).toEqual(['Your port-forward ended with its pod.'])
-    expect(report()).toMatchObject({ tone: 'warn', text: expect.stringMatching(/^Healed/) })
+    expect(report()).toMatchObject({ tone: 'good', text: expect.stringMatching(/^Healed/) })
   }
+  expect(visits.filter(({ failure }) => failure)).toEqual([])
   expect(lab.state.portForwards).toBeUndefined()
   run(forward)
   expect(alarms()).toEqual([])

@@ -87,6 +87,12 @@ export class TrafficGenerator {
     this.#onVisit({ ...load, responses: [response], failure, isLoad: true })
   }
 
+  /** Ends a load whose port-forward has ended. That is no visit to the app, but needs a new diagnosis. */
+  endLostLoad(): void {
+    this.#load = undefined
+    this.#deps.requests.lastTroubleAt = this.#deps.sim.now
+  }
+
   /**
    * Starts a named stream of HTTP test requests, or changes its rate, or replaces it. Returns an
    * error message on failure.

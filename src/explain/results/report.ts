@@ -88,8 +88,10 @@ export function reportOf(group: ActionGroup, present: Present): Omit<ActionRepor
     requests: [requests.failures, !rejection && requests.aside],
   })
   const unsaid = alarms.filter(({ text }) => !placesText(first).includes(text))
+  // A port-forward is outside the cluster, so its end says nothing about the result.
+  const appAlarm = appAlarms(diagnosis.entries).find(({ type }) => type !== 'port-forward')
   const isWarning = outcome
-    ? failing || warnings[0] || appAlarms(diagnosis.entries)[0] || outcome.tone === 'warn'
+    ? failing || warnings[0] || appAlarm || outcome.tone === 'warn'
     : problems.some(
         (one) =>
           isAlarm(one) && !group.isPreempted(one) && (one.state === 'stuck' || group.incident),

@@ -20,3 +20,21 @@ it('names no pod and no cause while explanations are hidden', async () => {
   expect(await open('worker-1:30080', '200')).not.toContain('from web')
   expect(await open('web', 'ERR_NAME')).not.toContain('only inside the cluster')
 })
+
+it('restarts its own port-forward after a rollout, which stays green', async () => {
+  const page = await renderPage({ spec: { masters: 1, workers: 1 } })
+  const type = (line: string) => page.command({ type: 'typeLine', session: 'test', line })
+  await type('kubectl create deploy web --image=nginx:1.27; kubectl expose deploy web --port=80')
+  await page.settle()
+  await page.act(page.get('service', { name: 'web' }), 'Open in browser')
+  const firstPod = await page.until(() => page.get('browser', { status: '200' }).dataset.pod)
+  const { url } = page.session.lab.get()!.browser!
+  await page.command({ type: 'pressBrowser', button: 'keepReloading' })
+  await type('kubectl rollout restart deploy web; sleep 40')
+  expect(page.session.lab.get()?.report?.tone).toBe('good')
+
+  await page.click(page.within('browser').role('button', 'Restart port-forward'))
+  const pod = await page.until(() => page.get('browser', { status: '200' }).dataset.pod)
+  expect(pod).not.toBe(firstPod)
+  expect(page.session.lab.get()?.browser).toMatchObject({ url, keepsReloading: true })
+})

@@ -2,6 +2,7 @@ import type { BrowserError, PageLoad } from '../../lab/traffic/browser'
 import { pageBytesMax, redirectsMax } from '../../lab/traffic/web-page'
 import { Button } from '../base/controls/button'
 import { pressBrowser } from '../commands/browser/browser-commands'
+import { canRestartForward, restartForward } from '../commands/browser/open-target'
 import { Explanation } from '../marks/explanation'
 import { useSession } from '../session/owners/contexts'
 
@@ -31,7 +32,7 @@ export function ErrorPage({
   readonly load: PageLoad
 }) {
   const session = useSession()
-  const { certificate, cause } = load
+  const { certificate, cause, lostForward } = load
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
     <div className="flex min-h-0 flex-1 overflow-y-auto px-3 py-1.5" tabIndex={0}>
@@ -41,6 +42,14 @@ export function ErrorPage({
           {certificate && (
             <Button className="h-7" onClick={() => pressBrowser(session, 'acceptCertificate')}>
               Continue anyway
+            </Button>
+          )}
+          {lostForward && canRestartForward(session, lostForward.localPort) && (
+            <Button
+              className="h-7"
+              onClick={() => void restartForward(session, lostForward.localPort)}
+            >
+              Restart port-forward
             </Button>
           )}
         </div>

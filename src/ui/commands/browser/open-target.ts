@@ -17,8 +17,16 @@ import { typeLines } from '../shell/shell-keyboard'
 import { shellStore } from '../shell/shell-state'
 import { openPage } from './browser-commands'
 
-/** The local port of each running port-forward that was started here, by its command line. */
+/** The local port of each running port-forward that was started here, by its line without that port. */
 const forwardsOf = perSession(() => new Map<string, Promise<string | undefined>>())
+
+interface ForwardTarget {
+  readonly subject: Subject
+  readonly port: number
+}
+
+/** The target of each port-forward that was started here, by its local port, also once it has ended. */
+const targetsOf = perSession(() => new Map<number, ForwardTarget>())
 
 export async function openTarget(session: Session, target: Subject | string): Promise<void> {
   const url = await (typeof target === 'string'
@@ -70,23 +78,52 @@ async function podPort(session: Session, key: string): Promise<number | undefine
 }
 
 /** kubectl chooses the local port, so 8080 stays free for the user's own commands. */
-async function forward(session: Session, { kind, key }: Subject, port: number | undefined) {
-  const { namespace, name } = splitKey(key)
+async function forward(session: Session, subject: Subject, port: number | undefined) {
+  const { name } = splitKey(subject.key)
   if (port === undefined) return void notify(session.page, `${name} has no TCP port to open.`)
-  const line = [
-    'kubectl port-forward',
-    `${kind}/${name}`,
-    `:${port}`,
-    ...inNamespace(namespace),
-  ].join(' ')
-  const forwards = forwardsOf(session)
-  if (!forwards.has(line)) forwards.set(line, startForward(session, line))
-  const local = await forwards.get(line)
+  const local = await ensureForward(session, { subject, port })
   return local && `${[443, 8443].includes(port) ? 'https' : 'http'}://localhost:${local}/`
 }
 
+/** Whether the page started the port-forward of a local port, and its pod or Service exists. */
+export function canRestartForward(session: Session, localPort: number): boolean {
+  const { subject } = targetsOf(session).get(localPort) ?? {}
+  const { pods, services } = session.cluster
+  return !!subject && (subject.kind === 'pod' ? pods : services).get(subject.key) !== undefined
+}
+
+/** Starts a port-forward again on its earlier port, and reloads the page. A running one is used instead. */
+export async function restartForward(session: Session, localPort: number): Promise<void> {
+  const target = targetsOf(session).get(localPort)
+  const local = target && (await ensureForward(session, target, localPort))
+  const url = session.lab.get()?.browser?.url
+  if (local && url) openPage(session, { url: url.replace(`:${localPort}`, `:${local}`) })
+}
+
+function forwardLine({ subject: { kind, key }, port }: ForwardTarget, localPort?: number): string {
+  const { namespace, name } = splitKey(key)
+  const ports = `${localPort ?? ''}:${port}`
+  return ['kubectl port-forward', `${kind}/${name}`, ports, ...inNamespace(namespace)].join(' ')
+}
+
+/** Starts a port-forward unless the target has one. Resolves like `startForward`. */
+async function ensureForward(session: Session, target: ForwardTarget, localPort?: number) {
+  const forwards = forwardsOf(session)
+  const id = forwardLine(target)
+  const onEnd = () => forwards.delete(id)
+  if (!forwards.has(id))
+    forwards.set(id, startForward(session, forwardLine(target, localPort), onEnd))
+  const local = await forwards.get(id)
+  if (local) targetsOf(session).set(Number(local), target)
+  return local
+}
+
 /** Resolves to the local port. Undefined if the command failed, which its shell then shows. */
-function startForward(session: Session, line: string): Promise<string | undefined> {
+function startForward(
+  session: Session,
+  line: string,
+  onEnd: () => void,
+): Promise<string | undefined> {
   return new Promise((resolve) => {
     const tab = shellStore(session).getState().showWithoutFocus()
     let output = ''
@@ -98,7 +135,7 @@ function startForward(session: Session, line: string): Promise<string | undefine
       if (port) resolve(port)
     }
     void typeLines(session, [line], { tab, listenTo }).then(() => {
-      forwardsOf(session).delete(line)
+      onEnd()
       resolve(undefined)
     })
   })
