@@ -1,5 +1,6 @@
 import type { Lesson } from '../../lessons/format/lesson'
 import { parseLesson } from '../../lessons/format/parse-lesson'
+import { type ExampleLink, parseExampleLink } from '../base/sharing/example-link'
 import { resolveLessonLink } from '../lessons/homework/resolve-link'
 import type { LessonSource } from '../session/teaching/open-lesson'
 
@@ -16,15 +17,15 @@ export interface UnplayableLink {
   readonly error: string
 }
 
-async function resolveExampleLink(hash: string): ReturnType<typeof resolveLessonLink> {
-  const [, id = '', step = '1'] = /^#example=([^&]*)(?:&step=(\d+))?/.exec(hash) ?? []
+async function resolveExampleLink({ id, step }: ExampleLink): ReturnType<typeof resolveLessonLink> {
   const source = await (await import('../../lessons/examples/catalog')).loadExample(id)
-  return typeof source === 'string' ? source : { source, step: Math.max(0, Number(step) - 1) }
+  return typeof source === 'string' ? source : { source, step }
 }
 
 /** Downloads and parses the lesson or example of a URL fragment. */
 export async function readLesson(hash: string): Promise<LinkedLesson | UnplayableLink> {
-  const link = await (hash.startsWith('#example=') ? resolveExampleLink : resolveLessonLink)(hash)
+  const example = parseExampleLink(hash)
+  const link = await (example ? resolveExampleLink(example) : resolveLessonLink(hash))
   if (typeof link === 'string') return { title: "This link doesn't work", error: link }
   const parsed = parseLesson(link.source.text)
   if (!parsed.ok) {

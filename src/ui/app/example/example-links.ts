@@ -1,6 +1,6 @@
 // Starts the example of a link, or the one from before a reload. Its code loads only then.
 import { useEffect } from 'react'
-import { trimLink } from '../../base/sharing/trim-link'
+import { parseExampleLink } from '../../base/sharing/example-link'
 import { usePage } from '../../session/owners/contexts'
 import { waitFor } from '../../session/sources/wait-for'
 import { storedExampleText } from '../../session/teaching/open-example'
@@ -11,13 +11,13 @@ export function useExampleLinks(): void {
   useEffect(() => {
     const readFragment = () => {
       const { hash, pathname, search } = location
-      const [, id, step = '1'] = /^#example=([^&]*)(?:&step=(\d+))?/.exec(trimLink(hash)) ?? []
-      if (id === undefined) return false
+      const link = parseExampleLink(hash)
+      if (!link) return false
       history.replaceState(history.state, '', pathname + search)
       // The lesson from before a reload may turn out to be a challenge or an exam.
       const lesson = lessonStore(page)
       void waitFor([lesson], () => !lesson.getState().restoring).then(() =>
-        page.features.playExample?.({ id, step: Math.max(0, Number(step) - 1) }),
+        page.features.playExample?.(link),
       )
       return true
     }
