@@ -1,3 +1,4 @@
+import { CLICKER } from '../base/input/clicker'
 import { inGroup, type PageAction } from '../commands/action'
 import { timersOf } from '../kinds/cluster/timers'
 import { needing, supports } from '../session/capabilities'
@@ -8,7 +9,7 @@ import { hiddenReason, spoilersOf } from '../session/teaching/spoilers'
 import { storyStore } from '../session/teaching/story-state'
 import { isSlowEnough, PACKETS_SPEED_MAX, packetsStore } from '../session/view/packets-state'
 import { settle, step, toNextTimer } from './fast-forward'
-import { stepBack, stepFollow, stepForward } from './next'
+import { stepBack, stepFollow, stepForwardByKey } from './next'
 import { changeSpeed, chooseSpeed, setSpeed, speedText, togglePause } from './speed'
 
 const SPEED_KEYS = new Map<Speed | 'auto', string>([
@@ -41,8 +42,8 @@ export function clockActions(session: Session): readonly PageAction[] {
 /** The keys of a presentation remote. Without a clock, they only step through Explain. */
 function pagingActions(session: Session): readonly TimeAction[] {
   const { page } = session
-  const next = { id: 'next', keys: 'Page Down', binding: 'PageDown' }
-  const back = { id: 'back', keys: 'Page Up', binding: 'PageUp' }
+  const next = { id: 'next', ...CLICKER.next }
+  const back = { id: 'back', ...CLICKER.back }
   if (!supports(session, 'clock')) {
     const disabled = storyStore(page).getState().request ? undefined : "Explain isn't open"
     return [
@@ -64,7 +65,7 @@ function pagingActions(session: Session): readonly TimeAction[] {
     {
       ...next,
       label: 'Next: run to the next caption, or to the next step in Explain',
-      run: () => stepForward(session),
+      run: () => stepForwardByKey(session),
     },
     {
       ...back,

@@ -6,6 +6,7 @@ import { stepStory } from '../commands/story'
 import type { Page } from '../session/owners/page'
 import { type Session, timeOf } from '../session/owners/session'
 import { goBack } from '../session/runs/rewind'
+import { hasJustReturned } from '../session/teaching/example-return'
 import { raisePanel } from '../session/view/panel-order'
 import { notify } from '../session/view/ui-state'
 
@@ -21,6 +22,13 @@ export function stepForward(session: Session): void {
   if (stepFollow(session.page, 'next') || fastForwardStore(session).getState().active) return
   if (session.lab.get()?.auto?.wait?.awaitsTeacher) session.engine.lab.pace({ type: 'skip' })
   else void runToNextCaption(session)
+}
+
+/** A press too many at the end of an example must not run the user's paused cluster. */
+export function stepForwardByKey(session: Session): void {
+  if (session.lab.get()?.speed !== 0 || !hasJustReturned(session)) stepForward(session)
+  else if (!stepFollow(session.page, 'next'))
+    notify(session.page, 'This is your own cluster again. It is paused until you run it.')
 }
 
 export function stepBack(session: Session): void {

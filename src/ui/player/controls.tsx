@@ -2,6 +2,7 @@ import { ArrowUpRight, Maximize, Pause, Play, RotateCcw } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import { Button } from '../base/controls/button'
 import { IconButton } from '../base/controls/icon-button'
+import { CLICKER } from '../base/input/clicker'
 import { clockText } from '../base/time'
 import { SkipBadge } from '../clock/skipping'
 import { speedText } from '../clock/speed'
@@ -32,8 +33,8 @@ export function Controls({ hash, canGoBack, canGoOn, canRun = true, actions, chi
       if (!(event.target as Element).closest('.player-stage, .player-output')) move(event)
     }
     return bindKeys(page, {
-      PageUp: back,
-      PageDown: next,
+      [CLICKER.back.binding]: back,
+      [CLICKER.next.binding]: next,
       ArrowLeft: arrow(back),
       ArrowRight: arrow(next),
       Escape: shortcutHandler(page, () => openCloseUp(page, undefined)),

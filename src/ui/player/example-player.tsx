@@ -1,5 +1,6 @@
 import { ArrowUpRight } from 'lucide-react'
 import { useEffect } from 'react'
+import { CLICKER } from '../base/input/clicker'
 import { bindKeys, shortcutHandler } from '../commands/keys'
 import { ExamplePanel } from '../lessons/example/example-panel'
 import type { LessonPlayback } from '../lessons/playback/lesson-playback'
@@ -19,8 +20,10 @@ interface Props {
 export default function ExamplePlayer({ open, playback, hash }: Props) {
   const page = usePage()
   useEffect(() => {
-    const [back, next] = [playback.back, playback.next].map((move) => shortcutHandler(page, move))
-    return bindKeys(page, { PageUp: back!, PageDown: next! })
+    return bindKeys(page, {
+      [CLICKER.back.binding]: shortcutHandler(page, playback.back),
+      [CLICKER.next.binding]: shortcutHandler(page, playback.next),
+    })
   }, [playback])
   const exit = (
     <a className="flex items-center gap-1 py-1" href={`./${hash}`} target="_blank" rel="noreferrer">

@@ -1,4 +1,5 @@
 // Decides whether a key press triggers a page shortcut or belongs to the focused element.
+import { clickerMoveOf } from './clicker'
 import { isFocusedByPointer } from './modality'
 
 const TEXT_INPUT_SELECTOR =
@@ -23,7 +24,7 @@ export function isShortcutAllowed(event: KeyboardEvent): boolean {
   if (event.defaultPrevented) return false
   if (!(target instanceof Element)) return true
   if (isTextInput(target) || isInOverlay(target)) return false
-  if (event.key === 'PageDown' || event.key === 'PageUp') return !isInScrollingList(target)
+  if (clickerMoveOf(event)) return !isInScrollingList(target)
   return event.key !== ' ' || isFocusedByPointer() || !target.closest('button, [role="button"]')
 }
 

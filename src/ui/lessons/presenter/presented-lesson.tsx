@@ -4,6 +4,7 @@ import { ChevronLeft } from 'lucide-react'
 import { useEffect, useRef } from 'react'
 import { Button } from '../../base/controls/button'
 import { IconButton } from '../../base/controls/icon-button'
+import { CLICKER, type ClickerMove, clickerMoveOf } from '../../base/input/clicker'
 import { isInOverlay } from '../../base/input/shortcut-handler'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
@@ -21,7 +22,7 @@ import { SlideContent } from './slide-content'
 import { slideRequestsStore } from './slide-requests'
 import { backwardMove, factsOf, forwardMove, type Slide, slideOf } from './slides'
 
-const MOVES = { PageDown: forwardMove, PageUp: backwardMove }
+const MOVES = { next: forwardMove, back: backwardMove }
 
 const SLIDE_NAMES: { readonly [slide in Slide]: string } = {
   recap: 'Why',
@@ -65,18 +66,20 @@ export default function PresentedLesson() {
  * dialogs keep these keys.
  */
 function handlePageKey(page: Page, event: KeyboardEvent): void {
-  const { key, target, ctrlKey, metaKey, shiftKey, altKey } = event
-  if ((key !== 'PageDown' && key !== 'PageUp') || ctrlKey || metaKey || shiftKey || altKey) return
+  const direction = clickerMoveOf(event)
+  if (!direction) return
+  const { target } = event
   const isInEditor = target instanceof Element && target.closest('.monaco-editor') !== null
   if (isInEditor || isInOverlay(target) || storyStore(page).getState().request) return
   event.preventDefault()
   event.stopPropagation()
-  if (!event.repeat) move(page, key)
+  if (!event.repeat) move(page, direction)
 }
 
-function move(page: Page, key: keyof typeof MOVES): void {
+function move(page: Page, direction: ClickerMove): void {
   const { open, opening } = lessonStore(page).getState()
-  const chosen = open && !opening && MOVES[key](factsOf(open), slideRequestsStore(page).getState())
+  const chosen =
+    open && !opening && MOVES[direction](factsOf(open), slideRequestsStore(page).getState())
   if (chosen) void performMove(open, chosen.move)
 }
 
@@ -109,19 +112,19 @@ function SlideHeader({ open, slide }: SlideProps) {
       <IconButton
         icon={ChevronLeft}
         label={back?.label ?? 'Back'}
-        keys="Page Up"
+        keys={CLICKER.back.keys}
         disabled={!back}
-        onClick={() => move(page, 'PageUp')}
+        onClick={() => move(page, 'back')}
       />
       {forward ? (
         <Button
           variant="primary"
-          aria-keyshortcuts="PageDown"
+          aria-keyshortcuts={CLICKER.next.binding}
           data-testid="slide-forward"
-          onClick={() => move(page, 'PageDown')}
+          onClick={() => move(page, 'next')}
         >
           {isSkipping && facts.phase !== 'done' ? 'Skipping…' : forward.label}
-          <kbd>Page Down</kbd>
+          <kbd>{CLICKER.next.keys}</kbd>
         </Button>
       ) : (
         <b className="text-ink">

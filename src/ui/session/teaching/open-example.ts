@@ -4,6 +4,7 @@ import { storageKey } from '../../base/saved-data'
 import { sessionItems } from '../../base/session-items'
 import type { Page } from '../owners/page'
 import { homeStore } from '../owners/stores'
+import { noteReturn } from './example-return'
 import { isExamRunning, lessonStore, type Opening, type OpenLesson, phaseOf } from './open-lesson'
 
 export interface ShownExample {
@@ -55,6 +56,7 @@ export function leaveExample(page: Page): Page {
   if (!shown) return page.home
   exampleStore(page).setState({}, true)
   shown.page.close()
+  noteReturn(page.home.shown)
   return page.home
 }
 
