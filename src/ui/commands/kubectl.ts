@@ -15,13 +15,17 @@ import {
 } from './program'
 import type { Write } from './review/write'
 import { shellHistoryStore } from './shell/shell-history'
+import { whilePending } from './undo-history'
 
 /**
  * Runs kubectl, and adds the command to the shell history. Returns false if the user declines it,
  * or if it fails, in which case the error is shown as a notice.
  */
 export async function kubectl(session: Session, args: readonly string[]): Promise<boolean> {
-  const { code, stderr, isDeclined } = await startKubectl(session, args).ended
+  const { code, stderr, isDeclined } = await whilePending(
+    session,
+    startKubectl(session, args).ended,
+  )
   if (code === 0) return true
   if (!isDeclined && !session.ended.aborted) notifyFailure(session, stripErrorPrefix(stderr))
   return false

@@ -41,6 +41,8 @@ interface UndoState {
   readonly done?: Done
   /** Whether the latest action was an Undo, so that the one before can be undone next. */
   readonly hasUndone?: boolean
+  /** The number of commands that have started and not yet ended. */
+  readonly pendingCount?: number
 }
 
 /** What the user did last. */
@@ -84,6 +86,20 @@ export function notifyDone(session: Session, done: DoneNotice): void {
     pushAction(session, { notice, final })
     undoHistoryStore(session).setState({ past: final })
   } else if (undo) pushAction(session, { notice, ...undo })
+}
+
+/** Hides the Undo button until a command has ended, because it would name the action before. */
+export async function whilePending<T>(session: Session, command: Promise<T>): Promise<T> {
+  const count = (step: number) =>
+    undoHistoryStore(session).setState(({ pendingCount = 0 }) => ({
+      pendingCount: pendingCount + step,
+    }))
+  count(1)
+  try {
+    return await command
+  } finally {
+    count(-1)
+  }
 }
 
 /** Removes the action with this `undo` from the history, because it has failed or is reported again. */
@@ -139,9 +155,11 @@ export function undoLatest(session: Session): void {
 }
 
 /** Selects the action that the Undo button reverses. Undefined if it has none. */
-export function offeredUndo({ actions, done, hasUndone }: UndoState): UndoableAction | undefined {
+export function offeredUndo(state: UndoState): UndoableAction | undefined {
+  const { actions, done, hasUndone, pendingCount } = state
   const latest = actions.at(-1)
-  return isUndoable(latest) && (hasUndone || latest.notice === done?.notice) ? latest : undefined
+  const isLatest = !pendingCount && latest?.notice === done?.notice
+  return isUndoable(latest) && (hasUndone || isLatest) ? latest : undefined
 }
 
 /**
