@@ -91,10 +91,19 @@ export function createNoteSurface(editor: Editor): NoteSurface {
       editor.setScrollPosition({ scrollTop: 0, scrollLeft: 0 })
     },
     unfold,
-    topLine: () => editor.getVisibleRanges()[0]?.startLineNumber ?? 1,
-    onScroll(listener) {
-      const scrolls = editor.onDidScrollChange(listener)
-      return () => scrolls.dispose()
+    visibleLines: () =>
+      editor
+        .getVisibleRanges()
+        .map(({ startLineNumber: first, endLineNumber: last }) => ({ first, last })),
+    onViewChange(listener) {
+      const subscriptions = [
+        editor.onDidScrollChange(listener),
+        editor.onDidLayoutChange(listener),
+        editor.onDidChangeHiddenAreas(listener),
+      ]
+      return () => {
+        for (const subscription of subscriptions) subscription.dispose()
+      }
     },
     onPoint(listener) {
       const moves = editor.onMouseMove(({ target }) => listener(target.position?.lineNumber ?? 0))

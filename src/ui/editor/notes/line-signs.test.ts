@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { parseManifest } from '../../commands/manifest/parse-manifest'
 import { readDrafts } from '../drafts/read-drafts'
-import { firstDrawn, isEdited, SIGNS_MAX, signsOf } from './line-signs'
+import { isEdited, signsOf, signsToDraw } from './line-signs'
 
 function draftsOf(text: string) {
   const parsed = parseManifest(text)
@@ -186,13 +186,15 @@ subjects:
   ).toBe('selector selector ports http port dns protocol subjects ada')
 })
 
-it('draws the signs in view, wherever a long text is scrolled to', () => {
-  const signs = Array.from({ length: 4321 }, (_, at) => ({ line: at + 1 }))
-  for (let top = 1; top < signs.length; top += 7) {
-    const first = firstDrawn(signs, top)
-    expect(first).toBeLessThan(top)
-    expect(first + SIGNS_MAX).toBeGreaterThanOrEqual(Math.min(top + 500, signs.length))
-  }
+it('draws the signs in and next to the view of a long text, also below a folded block', () => {
+  const signs = Array.from({ length: 5000 }, (_, at) => ({ line: at + 1 }))
+  const visible = [
+    { first: 1, last: 1 },
+    { first: 4961, last: 4992 },
+  ]
+  const lines = signsToDraw(signs, visible).map(({ line }) => line)
+  expect(lines).toEqual(expect.arrayContaining([1, 2, 4960, 4961, 4979, 4992, 4993]))
+  expect(lines.length).toBeLessThan(200)
 })
 
 it('finds the fields that differ from the applied manifest', async () => {

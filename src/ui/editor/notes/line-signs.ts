@@ -5,6 +5,7 @@ import { jsonEqual } from '../../../std/json-equal'
 import { fieldOf } from '../../../std/plain-object'
 import { type LinePicture, linePictures } from '../../commands/manifest/line-pictures'
 import type { Draft } from '../../session/work/editor-link'
+import type { LineSpan } from '../text/text-editor'
 
 export interface LineSign extends LinePicture {
   /** True if the line only continues the sign above it, as a probe's `periodSeconds` does. */
@@ -37,16 +38,25 @@ function subjectOf({ path, picture: { mark } }: LinePicture, manifest: unknown):
   return field === 'name' ? mark.part : field
 }
 
-/** The page draws at most this many signs, because each is an element that scrolls. */
-export const SIGNS_MAX = 2000
-/** The drawn signs change only when the view has moved by this many. */
-const SIGNS_STEP = SIGNS_MAX / 4
+/** A text with more signs draws only those near the view, because each is an element that scrolls. */
+const SIGNS_MAX = 2000
+const BLOCK_LENGTH = 16
 
-/** Returns the index of the first sign to draw, while `topLine` is the first line in view. */
-export function firstDrawn(signs: readonly Pick<LineSign, 'line'>[], topLine: number): number {
-  const above = signs.findLastIndex(({ line }) => line < topLine) + 1
-  const first = (Math.floor(above / SIGNS_STEP) - 1) * SIGNS_STEP
-  return Math.max(0, Math.min(first, signs.length - SIGNS_MAX))
+/**
+ * Returns the signs to draw, in blocks, so that they seldom change while the user scrolls. A spare
+ * block at each end of a span gives the arrow keys a next sign.
+ */
+export function signsToDraw<Sign extends Pick<LineSign, 'line'>>(
+  signs: readonly Sign[],
+  visible: readonly LineSpan[],
+): readonly Sign[] {
+  if (signs.length <= SIGNS_MAX) return signs
+  const blockOf = (index: number) => Math.floor(index / BLOCK_LENGTH)
+  const blockAt = (line: number) => blockOf(signs.findLastIndex((sign) => sign.line <= line))
+  const spans = visible.map(({ first, last }) => [blockAt(first) - 1, blockAt(last) + 1] as const)
+  return signs.filter((_, at) =>
+    spans.some(([from, to]) => from <= blockOf(at) && blockOf(at) <= to),
+  )
 }
 
 /** Whether a sign's field differs from the manifest that was last applied. False if that is unknown. */

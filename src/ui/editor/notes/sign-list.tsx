@@ -24,7 +24,7 @@ import { directionStore } from '../../session/view/direction-state'
 import { notify } from '../../session/view/ui-state'
 import { type Draft, editorLinkOf } from '../../session/work/editor-link'
 import type { NoteSurface } from '../text/text-editor'
-import { firstDrawn, isEdited, type LineSign, SIGNS_MAX, signsOf } from './line-signs'
+import { isEdited, type LineSign, signsOf, signsToDraw } from './line-signs'
 import { liveObjectsOf } from './use-line-notes'
 
 interface Props {
@@ -51,8 +51,7 @@ export const SignList = memo(function SignList({ surface, text, drafts }: Props)
     () => new Set(signs.filter(({ picture }) => isPictureShown(shown, picture))),
     [signs, shown],
   )
-  const first = useSyncExternalStore(surface.onScroll, () => firstDrawn(signs, surface.topLine()))
-  const drawn = signs.slice(first, first + SIGNS_MAX)
+  const drawn = useDrawn(signs, surface)
   useLayoutEffect(() => surface.anchor(text))
   useCursorKey(signs)
   useEffect(() => {
@@ -84,6 +83,16 @@ export const SignList = memo(function SignList({ surface, text, drafts }: Props)
     surface.element,
   )
 })
+
+function useDrawn(signs: readonly LineSign[], surface: NoteSurface): readonly LineSign[] {
+  const draw = () => signsToDraw(signs, surface.visibleLines())
+  // The list renders again only when other signs come near the view.
+  useSyncExternalStore(surface.onViewChange, () => {
+    const drawn = draw()
+    return drawn === signs ? 'all' : drawn.map(({ line }) => line).join()
+  })
+  return draw()
+}
 
 /** Lets the editor's key and the palette show the picture of the cursor's line. */
 function useCursorKey(signs: readonly LineSign[]): void {

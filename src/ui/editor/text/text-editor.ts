@@ -43,10 +43,10 @@ export interface NoteSurface {
   unfold(lines: LineSpan): void
   /** Reports the line under the pointer, or 0. Returns the function that stops this. */
   onPoint(listener: (line: number) => void): () => void
-  /** Returns the first line in view. */
-  topLine(): number
-  /** Returns the function that stops the calls. */
-  onScroll(listener: () => void): () => void
+  /** Returns the lines in view. A folded block divides them. */
+  visibleLines(): readonly LineSpan[]
+  /** Reports that other lines may be in view. Returns the function that stops this. */
+  onViewChange(listener: () => void): () => void
 }
 
 /** The plain editor's state, with which Monaco continues. */
