@@ -70,7 +70,10 @@ function StepBox({ step }: { readonly step: Step }) {
   const { label, text, results, note, tone, isAbsent } = step
   return (
     <Box tone={tone} look={isAbsent ? 'absent' : undefined}>
-      <span className="cu-label">{label}</span> {results && <Results results={results} />}
+      <span className="cu-label" title={label}>
+        {label}
+      </span>{' '}
+      {results && <Results results={results} />}
       {text && <b title={text}>{text}</b>} {note && <small title={note}>{note}</small>}
     </Box>
   )

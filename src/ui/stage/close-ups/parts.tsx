@@ -4,6 +4,7 @@ import { type ComponentProps, createContext, type ReactNode, use, useLayoutEffec
 import { createPortal } from 'react-dom'
 import type { Mark } from '../../../lab/lessons/mark'
 import type { CloseUp } from '../../../lab/lessons/stage-direction'
+import { shortenMiddle } from '../../../std/shorten'
 import type { Tone } from '../../kinds/kind'
 import { ToneIcon } from '../../marks/tone-icon'
 import type { Subject } from '../../session/subject'
@@ -75,6 +76,12 @@ interface BoxProps extends ComponentProps<'div'> {
 
 export function Box({ tone, look, className = '', ...rest }: BoxProps) {
   return <div {...rest} className={`cu-box ${className}`} data-tone={tone} data-look={look} />
+}
+
+/** A name from a manifest, which may have 253 characters. A long one is cut in its middle. */
+export function Name({ children: name = '' }: { readonly children: string | undefined }) {
+  const shown = shortenMiddle(name, 28, 12)
+  return shown === name ? name : <span title={name}>{shown}</span>
 }
 
 /** A state, as an icon and a word. */

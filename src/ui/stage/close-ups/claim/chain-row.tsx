@@ -25,7 +25,7 @@ import { useInspections } from '../../../session/engine/use-inspection'
 import { useSession } from '../../../session/owners/contexts'
 import { useValue } from '../../../session/sources/hooks'
 import { usePodView } from '../../pods/pod-hooks'
-import { Arrow, Box, litBy, Status } from '../parts'
+import { Arrow, Box, litBy, Name, Status } from '../parts'
 import { type Chain, partsAt, smallerCapacityOf } from './claim-model'
 
 interface Props {
@@ -122,7 +122,15 @@ function PodBox({ chain, mark, isRepeated }: Props) {
   return (
     <Box data-hue={hue} tone={pod && 'hue'} look={pod ? undefined : 'absent'} {...lit}>
       <span>
-        <b>{pods.length > 1 ? `${pods.length} pods` : pod ? shortPodName(pod) : 'No pod'}</b>{' '}
+        <b>
+          {pods.length > 1 ? (
+            `${pods.length} pods`
+          ) : pod ? (
+            <Name>{shortPodName(pod)}</Name>
+          ) : (
+            'No pod'
+          )}
+        </b>{' '}
         <small>
           {where && `on ${where} `}
           {pods.length === 1 && word !== 'Ready' && word !== 'Running' && word}
@@ -130,7 +138,11 @@ function PodBox({ chain, mark, isRepeated }: Props) {
       </span>{' '}
       {volumeName && !isRepeated && (
         <span>
-          {'data-lit' in lit && <small>volume {volumeName} </small>}
+          {'data-lit' in lit && (
+            <small>
+              volume <Name>{volumeName}</Name>{' '}
+            </small>
+          )}
           {paths.length > 0 ? <code>{paths.join(', ')}</code> : <small>not mounted</small>}
         </span>
       )}
@@ -149,7 +161,7 @@ function ClaimBox({ chain, mark, storage, namespace, isHidden, isAboutVolume, is
     const reason = volume && !isHidden && unclaimedVolumeView(volume, storage).sentence
     return (
       <Box look="absent" {...lit}>
-        <b>{blindSpot ?? `No claim ${claimName ?? ''}`}</b> {template}
+        <b>{blindSpot ?? <Name>{`No claim ${claimName ?? ''}`}</Name>}</b> {template}
         {reason && !blindSpot && <small>{reason}</small>}
       </Box>
     )
@@ -161,7 +173,10 @@ function ClaimBox({ chain, mark, storage, namespace, isHidden, isAboutVolume, is
   return (
     <Box {...lit}>
       <span>
-        Claim <b>{claimName}</b>{' '}
+        Claim{' '}
+        <b>
+          <Name>{claimName}</Name>
+        </b>{' '}
         <Status tone={tone}>{claim.metadata.deletionTimestamp ? 'Terminating' : brief}</Status>
       </span>{' '}
       {template}
@@ -190,7 +205,10 @@ function VolumeBox({ volume, chain, mark, isHidden, isAboutVolume, isRepeated }:
   return (
     <Box {...lit}>
       <span>
-        Volume <b title={name}>{name.replace(/^(pvc-\w{4})[\w-]{32}$/, '$1…')}</b>{' '}
+        Volume{' '}
+        <b title={name}>
+          <Name>{name.replace(/^(pvc-\w{4})[\w-]{32}$/, '$1…')}</Name>
+        </b>{' '}
         {!chain.claim && <small>{volumePhase(volume)}</small>}
       </span>{' '}
       {part === 'capacity' && <Field name={part} value={size} />}

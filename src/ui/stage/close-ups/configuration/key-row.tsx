@@ -5,7 +5,7 @@ import { type Bytes, bytesOf } from '../../../../std/bytes'
 import { shortPodName, workloadNameOf } from '../../../kinds/pod/names'
 import { usePodHue } from '../../../kinds/workloads/hues'
 import { useCountdown } from '../../../marks/timer-hooks'
-import { Arrow, Box, Status } from '../parts'
+import { Arrow, Box, Name, Status } from '../parts'
 import { excerpt, type KeyGroup, type Line } from './configuration-model'
 
 interface Look {
@@ -106,9 +106,13 @@ function KeyBox({ group, look, outdated }: Props & { readonly outdated: Bytes | 
   const isAbsent = value === undefined && stored !== 'unknown'
   return (
     <Box look={isAbsent ? 'absent' : undefined} {...lit}>
-      <small>{look.isAboutSource ? 'data' : `${source.kind} ${source.name}`}</small>{' '}
+      <small>{look.isAboutSource ? 'data' : <Name>{`${source.kind} ${source.name}`}</Name>}</small>{' '}
       <span>
-        {key !== undefined && stored !== 'missing' && <code>{key}: </code>}
+        {key !== undefined && stored !== 'missing' && (
+          <code>
+            <Name>{key}</Name>:{' '}
+          </code>
+        )}
         {value === undefined ? (
           <i>{absence}</i>
         ) : (
@@ -139,10 +143,17 @@ function PodLine({ line, other, look }: LineProps) {
   return (
     <li data-hue={hue} data-lit={isLit || undefined} data-testid="config-line">
       <span>
-        <b>{who ?? 'template'}</b> {container && <small>{container}</small>}
+        <b>
+          <Name>{who ?? 'template'}</Name>
+        </b>{' '}
+        {container && (
+          <small>
+            <Name>{container}</Name>
+          </small>
+        )}
       </span>{' '}
       <small>
-        {field}, {use.way === 'folder' ? 'file in its folder' : use.way}
+        <Name>{field}</Name>, {use.way === 'folder' ? 'file in its folder' : use.way}
         {isOptional && ', optional'}
       </small>{' '}
       <code>{use.place}</code> <Value line={line} other={other} look={look} />{' '}
