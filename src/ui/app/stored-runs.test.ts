@@ -90,6 +90,7 @@ describe.each([
   ['a healed app', '../../testing/stored/testdata/2caa2b19', '6ff6966ec33f'],
   ['a workshop on minikube', '../../testing/stored/testdata/6043a78a', '56614a241731'],
   ['an updated workshop in a cloud', '../../testing/stored/testdata/ddbf0ade0', 'eb3c19d863ba'],
+  ['a stopped scheduler', '../../testing/stored/testdata/0d59c50be', '94aba6e972cd'],
 ])('the saved run with %s', (_, directory, engine) => {
   const readSaved = (file: string) =>
     fs.readFileSync(path.join(import.meta.dirname, directory, file), 'utf8')
