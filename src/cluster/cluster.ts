@@ -551,7 +551,12 @@ export class Cluster {
     if (request.kind === 'files') return this.laptop.homeFiles()
     if (request.kind === 'userObjects') return this.actions.userObjects()
     const { extras, requestLog } = this.#machineDeps
-    if (request.kind === 'charts' || request.kind === 'fileText' || request.kind === 'appManifests')
+    if (
+      request.kind === 'charts' ||
+      request.kind === 'fileText' ||
+      request.kind === 'changedFiles' ||
+      request.kind === 'appManifests'
+    )
       return extras().inspectChartFiles(this.homeDirectory, request)
     if (request.kind === 'recording') {
       const manifests = extras().exportManifests(this.actions.userObjects().objects)

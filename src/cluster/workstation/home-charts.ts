@@ -3,6 +3,7 @@ import { chartDepthMax, editableSizeMax, isChartOrApp } from '../../cli/workstat
 import {
   type AppTarget,
   appFileName,
+  type ChangedFile,
   type ChartFilesRequest,
   type ChartInspection,
   digestOf,
@@ -30,16 +31,43 @@ export function inspectChartFiles(
     const target = home && readAppTarget(home, request.chart)
     return target && readAppManifests(home, request, target)
   }
-  const read = home?.read(request.path)
-  if (!read?.ok || read.value.length > editableSizeMax || read.value.includes('\0'))
-    return undefined
-  const text = textOf(read.value)
-  // Saving would damage a file that isn't UTF-8. Decoding may drop a byte order mark.
-  return read.value.endsWith(bytesOf(text)) ? { kind: 'fileText', text } : undefined
+  if (!home) return undefined
+  if (request.kind === 'changedFiles')
+    return {
+      kind: 'changedFiles',
+      files: request.files.flatMap((file) => changeOf(home, file) ?? []),
+    }
+  const text = readText(home, request.path)
+  return text === undefined ? undefined : { kind: 'fileText', text }
 }
 
+/** Undefined if the file is missing, binary or too large to edit. */
+function readText(home: UserFiles, path: string): string | undefined {
+  const read = home.read(path)
+  if (!read.ok || read.value.length > editableSizeMax || read.value.includes('\0')) return undefined
+  const text = textOf(read.value)
+  // Saving would damage a file that isn't UTF-8. Decoding may drop a byte order mark.
+  return read.value.endsWith(bytesOf(text)) ? text : undefined
+}
+
+/** Undefined if the file is unchanged, or no longer a text for the editor. */
+function changeOf(
+  home: UserFiles,
+  { path, digest }: HomeChart['files'][number],
+): ChangedFile | undefined {
+  const isSame = (node: FileNode) => node.type === 'file' && fileDigest(node) === digest
+  const found = home.stat(path, true)
+  if (!found.ok) {
+    const copies = walk(home, '', isVisible).filter(({ node }) => isSame(node))
+    return { path, copies: copies.map((copy) => copy.path) }
+  }
+  const text = isSame(found.value) ? undefined : readText(home, path)
+  return text === undefined ? undefined : { path, text }
+}
+
+const isVisible = (path: string): boolean => !/(^|\/)\./.test(path)
+
 function findCharts(home: UserFiles): readonly HomeChart[] {
-  const isVisible = (path: string) => !/(^|\/)\./.test(path)
   const mayHoldCharts = (path: string) =>
     isVisible(path) && path.split('/').length < chartDepthMax && !isChartOrApp(home, path)
   return walk(home, '', mayHoldCharts)

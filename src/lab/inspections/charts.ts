@@ -56,6 +56,13 @@ export type ChartFilesRequest =
   | (ChartSource & { readonly kind: 'appManifests' })
   /** Has no result if the file is missing, binary or too large to edit. */
   | { readonly kind: 'fileText'; readonly path: string }
+  /** Lists those of `files` that no longer have that digest. Has no result if the computer is off. */
+  | { readonly kind: 'changedFiles'; readonly files: HomeChart['files'] }
+
+export type ChangedFile =
+  | { readonly path: string; readonly text: string }
+  /** The file is gone. `copies` has the paths of the files with its last content. */
+  | { readonly path: string; readonly copies: readonly string[] }
 
 /** The directory of a chart or an app, and the texts in the editor that replace its files. */
 export interface ChartSource {
@@ -100,3 +107,4 @@ export type ChartInspection =
   | { readonly kind: 'helmFailure'; readonly message: string }
   | { readonly kind: 'charts'; readonly charts: readonly HomeChart[] }
   | { readonly kind: 'fileText'; readonly text: string }
+  | { readonly kind: 'changedFiles'; readonly files: readonly ChangedFile[] }
