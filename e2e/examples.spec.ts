@@ -4,6 +4,13 @@ import { axeViolations } from './axe'
 import { clickThrough, faultsOf, presentExample } from './example-slides'
 import { minimal, Playground } from './page'
 
+const teaDefinition = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: teas.a.io}
+spec: {group: a.io, scope: Namespaced, names: {plural: teas, kind: Tea}, versions: [{name: v1, served: true, storage: true,
+  schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, properties: {cups: {type: integer}}}}}}}]}
+`
+
 // `npm run examples` plays them all, and also times their steps.
 for (const id of ['liveness', 'create-or-apply', 'ports']) {
   test(`the clicker plays the example ${id}, and nothing is cut`, async ({ page }) => {
@@ -63,6 +70,39 @@ test('a teacher asks, clicks three times, and gets the lecture back', async ({ p
     await expect(terminal).toContainText('in /tmp')
     // A paused clock runs for the milliseconds that the terminal's connection and its command take.
     expect((await playground.time()) / 1e6).toBeCloseTo(time / 1e6, 0)
+  })
+})
+
+test("an edit in an example is kept, and leaves the user's own editor whole", async ({ page }) => {
+  const playground = new Playground(page)
+  const text = page.getByTestId('editor').locator('.view-lines')
+  const editInExample = async () => {
+    await page.evaluate(() => location.assign('#example=scale'))
+    await page.getByTestId('example-edit').click()
+    await playground.write('# in the example\n')
+    await page.getByTestId('leave-example').click()
+  }
+  await playground.open('/', minimal)
+  await editInExample()
+  await page.getByRole('button', { name: 'Show closed tabs' }).click()
+  await expect(page.getByTestId('closed-tab')).toContainText('app.yaml')
+  expect(await axeViolations(page, '[role="dialog"]')).toEqual([])
+  await page.getByRole('button', { name: 'Reopen app.yaml' }).click()
+  await expect(text).toContainText('# in the example')
+
+  await test.step("Monaco checks a resource against the user's own definition", async () => {
+    await playground.write(
+      `${teaDefinition}---\napiVersion: a.io/v1\nkind: Tea\nmetadata: {name: a}\nspec: {cups: two}\n`,
+    )
+    // Without the definition, both `apiVersion` and `kind` would be marked instead of `two`.
+    await expect(page.locator('.squiggly-warning, .squiggly-error')).toHaveCount(1)
+  })
+
+  await test.step('its undo history outlasts another example', async () => {
+    await editInExample()
+    await text.click()
+    for (let presses = 0; presses < 2; presses++) await page.keyboard.press('ControlOrMeta+Z')
+    await expect(text).toContainText('# in the example')
   })
 })
 

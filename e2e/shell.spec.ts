@@ -74,6 +74,22 @@ test('the terminal and the editor', async ({ page, context }) => {
     await expect(shell.screen).toContainText('configmap/milk unchanged')
   })
 
+  await test.step("typing goes on under a command, and Ctrl+Z takes the command's change back", async () => {
+    const text = page.locator('.view-lines')
+    await shell.run('sleep 12; sed -i "1i # first" milk.yaml; echo "# last" >> milk.yaml')
+    await text.getByText('ConfigMap').click()
+    await page.keyboard.press('End')
+    await page.keyboard.type(' # mi')
+    await playground.advance('15s')
+    await expect(text).toContainText('# last')
+    await page.keyboard.type('ne')
+    await expect(text).toContainText(/ConfigMap\s#\smine/)
+    for (let presses = 0; presses < 2; presses++) await page.keyboard.press('ControlOrMeta+Z')
+    await expect(text).not.toContainText(/first|last/)
+    await expect(text).toContainText(/ConfigMap\s#\smi/)
+    await shell.focus()
+  })
+
   await test.step('by keyboard alone: create, edit, exec, curl, paste, proxy', async () => {
     await shell.run('kubectl create deployment web --image=nginx', 'deployment.apps/web created')
     await playground.settle()

@@ -51,7 +51,7 @@ it.each(seeds)("SW1–SW4 hold for a teacher's record with seed %i", (seed) =>
   play(runRecordSwarm, seed),
 )
 
-it.each(seeds)("SW1–SW4 SW6 SW8 hold for a student's work with seed %i", (seed) =>
+it.each(seeds)("SW1–SW4 SW6 SW8–SW11 hold for a student's work with seed %i", (seed) =>
   play(runStudentSwarm, seed),
 )
 
@@ -112,6 +112,19 @@ it.each([
     "open work that isn't stored again",
     runStudentSwarm,
     () => replace('../../ui/session/runs/open-work', { openWorkOf: () => new Set() }),
+  ],
+  [
+    'a command that overwrites what was typed meanwhile',
+    runStudentSwarm,
+    () =>
+      replace('../../ui/terminal/merge-edits', {
+        mergeEdits: (_original: string, _user: string, command: string) => command,
+      }),
+  ],
+  [
+    'an example that drops its edits',
+    runStudentSwarm,
+    () => replace('../../ui/editor/tabs/example-tabs', { keepEdits() {} }),
   ],
 ])('catches %s', async (_name, swarm, plant) => {
   const search = async () => {

@@ -4,9 +4,11 @@ import { type Random, randomStream } from '../../sim/random'
 import { LocksFixture } from '../../ui/session/runs/locks-fixture'
 import { pick } from '../swarm/faults'
 import { FaultyBrowser } from './faulty-browser'
+import type { FileCommand } from './student-editing'
 import { StudentTab } from './student-tab'
 
-const ACTION_COUNT = 50
+const ACTION_COUNT = 60
+const COMMANDS: readonly FileCommand[] = ['append', 'replace', 'mv', 'rm']
 
 class StudentSwarm {
   readonly #browser = new FaultyBrowser()
@@ -49,8 +51,10 @@ class StudentSwarm {
   #actions(tab: StudentTab): { readonly [name: string]: () => unknown } {
     const [browser, random] = [this.#browser, this.#random]
     const work = {
-      type: () => tab.type(this.#markCount++),
-      writeFile: () => tab.writeFile(this.#markCount++),
+      type: () => tab.editing.type(this.#markCount++),
+      typeUnderCommand: () => tab.editing.typeUnder(pick(random, COMMANDS), this.#markCount++),
+      typeInExample: () => tab.editing.typeInExample(this.#markCount++),
+      closeOrReopen: () => (random.chance(500) ? tab.editing.closeTab() : tab.editing.reopenTab()),
       sendInput: () => tab.sendInput(this.#markCount++),
       earnStep: () => tab.earnStep(this.#markCount++),
       editWorkshopFile: () => {
@@ -60,6 +64,10 @@ class StudentSwarm {
     }
     return {
       ...work,
+      stepOrLeaveExample: () =>
+        random.chance(500)
+          ? tab.editing.stepExample(this.#markCount++)
+          : tab.editing.leaveExample(),
       save: () => this.#save(tab),
       saveAtOnce: () => tab.save(),
       startWorkshop: async () => {
@@ -103,6 +111,7 @@ class StudentSwarm {
     for (const tab of this.#tabs) if (await tab.isRunStored()) this.#erased.add(tab)
     this.#browser.erase()
     this.#saved.clear()
+    for (const tab of this.#tabs) tab.editing.forgetClosedTabs()
   }
 
   /** Returns whether the page shows no warning. */
@@ -112,6 +121,7 @@ class StudentSwarm {
     await tab.save()
     if (this.#erased.delete(tab)) expect(tab.reportsLoss, 'SW2 the erasure is reported').toBe(true)
     if (tab.hasWarning) return false
+    tab.editing.erasedMarks = []
     for (const mark of tab.marks) this.#saved.add(mark)
     return true
   }

@@ -10,48 +10,34 @@ import { Run } from '../../ui/session/owners/run'
 import type { Session } from '../../ui/session/owners/session'
 import { pageFixture, sessionFixture } from '../../ui/session/owners/session-fixture'
 import type { RunStart } from '../../ui/session/runs/run-start'
+import { type FileRequest, homeOf, inspectHome } from './home-files'
+import { loadCode, type PageCode } from './page-code'
+import { marksIn, StudentEditing } from './student-editing'
 
 /** More than pruning keeps. */
 const ADDED_RUN_COUNT = 13
-
-/** Each page load has its own modules. */
-async function loadCode() {
-  vi.resetModules()
-  return {
-    ...(await import('../../ui/commands/shell/tab-files')),
-    ...(await import('../../ui/editor/editor-feature')),
-    ...(await import('../../ui/editor/tabs/tab-storage')),
-    ...(await import('../../ui/editor/tabs/tabs')),
-    ...(await import('../../ui/lessons/progress')),
-    ...(await import('../../ui/lessons/workshop/files')),
-    ...(await import('../../ui/lessons/workshop/start')),
-    ...(await import('../../ui/lessons/workshop/stored-files')),
-    ...(await import('../../ui/session/runs/open-work')),
-    ...(await import('../../ui/session/runs/persist-run')),
-    ...(await import('../../ui/session/runs/postponed-run')),
-    ...(await import('../../ui/session/runs/proofs')),
-    ...(await import('../../ui/session/runs/storage')),
-    ...(await import('../../ui/session/runs/tab-run')),
-  }
-}
-
-const marksIn = (value: unknown): string[] => JSON.stringify(value).match(/[a-z]+#\d+/g) ?? []
 
 /** Each workshop has one file, in a directory of its own. */
 const fileOf = (title: string): string => `${title.replace('#', '-')}/web.yaml`
 
 export class StudentTab {
   readonly #sessionItems = new Map<string, string>()
-  #code!: Awaited<ReturnType<typeof loadCode>>
+  #code!: PageCode
   #page!: Page
-  /** The marks of this page load's work, apart from those of its run and its progress. */
+  /** The marks of this page load's proofs. */
   #pageMarks: string[] = []
   #inputs: Input[] = []
+  #editing!: StudentEditing
 
   /** The marks of the work that is open. */
   get marks(): string[] {
     const progress = this.#code.progressStore(this.#page).getState()
-    return [...this.#pageMarks, ...marksIn([progress, this.#inputs, this.#page.run.start.workshop])]
+    const { marks } = this.#editing
+    return [
+      ...this.#pageMarks,
+      ...marks,
+      ...marksIn([progress, this.#inputs, this.#page.run.start.workshop]),
+    ]
   }
 
   /** The title of the open workshop. Undefined in the playground. */
@@ -61,11 +47,16 @@ export class StudentTab {
 
   get hasWarning(): boolean {
     const { failure } = this.#code.persistenceStatusStore(this.#page).getState()
-    return failure !== undefined || this.#editor.unpersisted.length > 0
+    const { unstored } = this.#code.unstoredClosedStore(this.#page).getState()
+    return failure !== undefined || this.#editor.unpersisted.length + unstored.size > 0
   }
 
   get reportsLoss(): boolean {
     return this.#code.lossStore(this.#page).getState().lost !== undefined
+  }
+
+  get editing(): StudentEditing {
+    return this.#editing
   }
 
   get #editor() {
@@ -101,6 +92,7 @@ export class StudentTab {
       createFeatures: (page) => ({ editor: this.#code.createEditor(page) }),
     })
     this.#pageMarks = []
+    this.#editing = new StudentEditing(this.#code, this.#page)
     const start = await this.#code.resolveRunStart()
     // The workshop's panel reports files that a crash has kept from being stored.
     const files = start.workshop && (await this.#code.loadFiles(this.#page, start.workshop.id))
@@ -118,20 +110,6 @@ export class StudentTab {
     return this.#code.flushRun(this.#page)
   }
 
-  type(mark: number): void {
-    const { id, text } = this.#editor.tabs[0]!
-    this.#editor.edit(id, { text: `${text} text#${mark}` })
-    this.#editor.persist(id)
-    this.#pageMarks.push(`text#${mark}`)
-  }
-
-  /** As the terminal does. */
-  writeFile(mark: number): void {
-    const { name, text } = this.#editor.tabs[0]!
-    this.#editor.write(name, `${text} file#${mark}`)
-    this.#pageMarks.push(`file#${mark}`)
-  }
-
   /** Opens the workshop's file from its page, and types. */
   async editWorkshopFile(mark: number): Promise<void> {
     if (!this.workshop) return
@@ -139,7 +117,7 @@ export class StudentTab {
     const { id, text } = this.#code.activeTab(this.#editor)
     this.#editor.edit(id, { text: `${text} edit#${mark}` })
     this.#editor.persist(id)
-    this.#pageMarks.push(`edit#${mark}`)
+    this.#editing.marks.push(`edit#${mark}`)
   }
 
   /** The marks that `cat` prints for the workshop's file. The tabs are saved before each command. */
@@ -211,7 +189,11 @@ export class StudentTab {
   /** The marks that a new page would find. */
   async readStoredMarks(): Promise<ReadonlySet<string>> {
     const [code, page] = [this.#code, pageFixture()]
-    const found: unknown[] = [code.readTabs(page), code.progressStore(page).getState()]
+    const found: unknown[] = [
+      code.readTabs(page),
+      code.closedTabs(page),
+      code.progressStore(page).getState(),
+    ]
     for (const run of await code.allRuns()) {
       if (run.inputs > 0) found.push(await code.pastOf(run))
       if (run.workshop) found.push(await code.loadFiles(page, run.workshop.id))
@@ -233,10 +215,8 @@ export class StudentTab {
 
   /** Undefined if the run has no such file. */
   #readFile(path: string): string | undefined {
-    const commands = this.#inputs.flatMap((input) => ('command' in input ? input.command : []))
-    const written = commands.filter((command) => command.type === 'writeFile')
     const original = this.workshop && path === fileOf(this.workshop) ? 'original' : undefined
-    return written.findLast((command) => command.path === path)?.text ?? original
+    return homeOf(this.#inputs).get(path) ?? original
   }
 
   #show(start: RunStart): void {
@@ -248,10 +228,13 @@ export class StudentTab {
     const inputs = [...(start.past?.inputs ?? [])]
     const run = async (from: number) => ({ inputs: inputs.slice(from), time: inputs.length })
     const state = { activity: 'playing', machines: [] } as Partial<LabState> as LabState
-    const command = async (commands: readonly LabCommand[]) =>
+    const command = async (commands: readonly LabCommand[]) => {
       inputs.push(...commands.map((command) => ({ at: inputs.length, command })))
-    const inspect = async ({ path }: { readonly path: string }) => {
-      const text = this.#readFile(path)
+      return commands.map(() => ({ ok: true }))
+    }
+    const inspect = async (request: FileRequest) => {
+      if (request.kind !== 'fileText') return inspectHome(homeOf(inputs), request)
+      const text = this.#readFile(request.path)
       return text === undefined ? undefined : { kind: 'fileText', text }
     }
     const engine = { lab: { run, command, inspect }, close() {} }

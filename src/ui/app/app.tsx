@@ -3,6 +3,7 @@ import { ErrorBoundary } from '../base/loading/error-boundary'
 import { lazyComponent } from '../base/loading/lazy-component'
 import { EngineFailure, type StoppedEngine } from '../runs/engine-failure'
 import { Restoring } from '../runs/restoring'
+import { useCapability } from '../session/capabilities'
 import { isUp } from '../session/engine/lab-store'
 import { usePresenterAttribute } from '../session/view/presenter-mode'
 import { useThemeAttribute } from '../session/view/theme'
@@ -67,13 +68,14 @@ function Simulator() {
   const presentId = useRun((run) => run.present.id)
   const isStoryOpen = storyStore.use((state) => state.request !== undefined)
   const isLessonOpen = lessonTabStore.use((state) => state.isOpen)
+  const hasLessons = useCapability('lessons')
   return (
     <>
       <ErrorBoundary key={presentId} what="The page">
         <AppShell />
       </ErrorBoundary>
       <Suspense>{isStoryOpen && !isAside && <StoryDriver />}</Suspense>
-      <Suspense>{isLessonOpen && !page.isExample && <LessonDriver />}</Suspense>
+      <Suspense>{isLessonOpen && hasLessons && <LessonDriver />}</Suspense>
       {!isAside && <RunStatus />}
     </>
   )

@@ -54,8 +54,7 @@ export default function BottomBar() {
   const { tone } = useValue(statusOf(session))
   const isPresenting = presenterStore.use((state) => state.on)
   const feedOpen = viewStore.use((state) => state.feedOpen) && !isPresenting
-  // An example's playback paces its cluster itself.
-  const isPaced = supports(session, 'clock') && !page.isExample
+  const isPaced = supports(session, 'pacing')
   useEffect(() => (isPaced ? paceSession(session) : undefined), [session, isPaced])
   const opening = exampleStore.use((state) => state.opening)
   useEffect(() => alternateDrawers(session), [session])
@@ -92,7 +91,7 @@ export default function BottomBar() {
               <FocusButton />
               <DetailsButton />
               <ClassButton />
-              {!page.isExample && <ManifestButton />}
+              <ManifestButton />
             </div>
           )}
           <Needs capability="terminal">

@@ -28,6 +28,7 @@ const DialogLayer = lazyComponent(() => import('./dialog-layer'))
 const Palette = lazyComponent(() => import('../palette/palette'))
 const Gallery = lazyComponent(() => import('../editor/examples/gallery'))
 const OpenUrlDialog = lazyComponent(() => import('../editor/files/open-url-dialog'))
+const ClosedTabsDialog = lazyComponent(() => import('../editor/tabs/closed-tabs-dialog'))
 const OpeningDialog = lazyComponent(() => import('../editor/app/opening-dialog'))
 const WhatIfDialog = lazyComponent(() => import('../what-if/what-if-dialog'))
 const DownloadDialog = lazyComponent(() => import('../commands/dialogs/download-dialog'))
@@ -70,6 +71,7 @@ export default function Overlays() {
       <TransferDialogs />
       <Suspense>{dialog === 'examples' && <Gallery />}</Suspense>
       <Suspense>{dialog === 'open-url' && <OpenUrlDialog />}</Suspense>
+      <Suspense>{dialog === 'closed-tabs' && <ClosedTabsDialog />}</Suspense>
       <Suspense>{dialog === 'what-if' && <WhatIfDialog />}</Suspense>
       <Suspense>{opening && !downloadPrompt && <OpeningDialog {...opening} />}</Suspense>
       <Suspense>

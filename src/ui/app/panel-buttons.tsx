@@ -9,6 +9,8 @@ import { isPanelShown, toggleManifest, useOpenPanels } from './panels'
 export function ManifestButton() {
   const page = usePage()
   const isShown = isPanelShown(page, 'manifest', useOpenPanels())
+  // An example's excerpt has its own button.
+  if (page.isExample) return null
   return (
     <Tip text={isShown ? 'Hide manifest' : 'Show manifest'} keys="m">
       <Button

@@ -6,6 +6,7 @@ import { formatBuild } from '../../lab/runs/build'
 import { Button } from '../base/controls/button'
 import { DialogFrame } from '../base/controls/dialog-frame'
 import { clearSettings } from '../base/saved-data'
+import { deleteAllClosed } from '../editor/tabs/closed-tabs'
 import { usePage } from '../session/owners/contexts'
 import { deleteAllProofs } from '../session/runs/proofs'
 import { deleteUnlockedRuns } from '../session/runs/tab-run'
@@ -111,6 +112,7 @@ function ClearSavedData({ onCleared }: { onCleared(): void }) {
   const clearData = () => {
     viewStore(page).getState().reset()
     themeChoiceStore(page).getState().choose('system')
+    deleteAllClosed(page)
     clearSettings()
     void Promise.allSettled([deleteUnlockedRuns(), deleteAllProofs()])
     setIsConfirming(false)

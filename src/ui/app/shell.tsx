@@ -114,9 +114,9 @@ function AboveWorkspace() {
 }
 
 function BelowWorkspace() {
-  const { isExample } = usePage()
+  const hasLessons = useCapability('lessons')
   const isPresenting = presenterStore.use((state) => state.on)
-  const hasLesson = lessonTabStore.use((state) => state.isOpen) && !isExample
+  const hasLesson = lessonTabStore.use((state) => state.isOpen) && hasLessons
   const hasSlides = lessonTabStore.use((state) => !state.examView) && hasLesson
   const isSmall = small.use()
   return (

@@ -8,6 +8,7 @@ import { parseRoom } from '../../class/room'
 import { readMemberships } from '../base/modes/class-members'
 import { readSetting } from '../base/saved-data'
 import { shellHistoryStore } from '../commands/shell/shell-history'
+import { closedTabs } from '../editor/tabs/closed-tabs'
 import { activeTab, exampleHintOf, isEdited, tabsStore } from '../editor/tabs/tabs'
 import { recentIds } from '../palette/find'
 import { allowedSites } from '../session/downloads/allowed-sites'
@@ -138,6 +139,13 @@ it("loads the tab of a workshop's file", () => {
   expect(workshop).toBe('0b9f6c1e-4a7d-4e52-9c38-7d1e5a2f6b40')
 })
 
+it('loads a closed tab', () => {
+  loadLocalStorageOf('closed-tab')
+  expect(closedTabs(pageFixture())).toMatchObject([
+    { closedAtMs: 1_799_141_400_000, tab: { name: 'tea.yaml', text: 'leaf: grün\n' } },
+  ])
+})
+
 it('opens App for the recent commands that opened Ownership and Traffic', () => {
   loadLocalStorageOf('9fb8431')
   localStorage.setItem('kubarium.palette.recent', '["arrange traffic","arrange ownership"]')
@@ -195,7 +203,7 @@ it('loads the editor tabs and the shell history saved by 50d60180', () => {
   )
 })
 
-it.each(['719c7fdf', 'fb58020e', '2caa2b19', '6043a78a', 'ddbf0ade0'])(
+it.each(['719c7fdf', 'fb58020e', '2caa2b19', '6043a78a', 'ddbf0ade0', '0d59c50be'])(
   'loads the tabs saved by %s',
   (commit) => {
     const read = (file: string) =>

@@ -47,7 +47,7 @@ export function TopBar() {
       <Needs capability="setup">
         <ClusterMenu />
       </Needs>
-      {(supports(session, 'lessons') || page.isExample) && (
+      {supports(page.home.shown, 'lessons') && (
         <>
           <Button
             variant="quiet"
@@ -79,7 +79,7 @@ export function TopBar() {
       </button>
       <span className="flex-1 p-0!" />
       <ClassButton />
-      {(isSmall || !hasEditor) && !page.isExample && <ManifestButton />}
+      {(isSmall || !hasEditor) && <ManifestButton />}
       <MenuButton
         label="Share"
         groups={() => shareMenu(session)}

@@ -4,7 +4,6 @@ import { gridOf } from '../base/controls/grid'
 import { Separator } from '../base/controls/separator'
 import { ErrorBoundary } from '../base/loading/error-boundary'
 import { lazyComponent } from '../base/loading/lazy-component'
-import { readSetting } from '../base/saved-data'
 import { small } from '../base/window-width'
 import { shellStore } from '../commands/shell/shell-state'
 import { editorRequestsStore, isApplyingStore } from '../editor/requests'
@@ -44,7 +43,7 @@ export function Workspace({ isAside = false }: { readonly isAside?: boolean }) {
   const page = usePage()
   const isSmall = small.use()
   useEffect(() => {
-    const editorOpen = !isSmall && !page.isExample && readSetting('editorOpen')
+    const editorOpen = !isSmall && page.storage.readSetting('editorOpen')
     viewStore(page).setState({ editorOpen })
   }, [isSmall])
   // This starts the schedule, whichever view is shown.

@@ -87,9 +87,11 @@ const SAVED = {
   /** The only manifest of versions without tabs. It is never written, and read only if there are no tabs. */
   manifest: setting<string | undefined>(undefined),
 
-  /** On a real cluster, these two are in `sessionStorage`. A tab's id follows the second key. */
+  /** On a real cluster, these three are in `sessionStorage`. A tab's id follows the second key. */
   editorTabs: { in: 'localStorage', key: 'editor.tabs' },
   editorTab: { in: 'localStorage', key: 'editor.tab.' },
+  /** The time at which the tab was closed follows the key, and then its id. */
+  closedTab: { in: 'localStorage', key: 'editor.closed.' },
 
   /** A teacher's record of the students. The class's id follows the key. */
   room: { in: 'localStorage', key: 'room.' },

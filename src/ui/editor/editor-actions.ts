@@ -8,6 +8,7 @@ import { viewStore } from '../session/view/view-settings'
 import { editorLinkOf } from '../session/work/editor-link'
 import { awaitedIn, discardAwaited, saveAwaited } from './awaited/awaited'
 import {
+  openClosedTabs,
   openExampleTab,
   openGallery,
   openNewController,
@@ -18,6 +19,7 @@ import {
 } from './editor-commands'
 import { pasteManifest } from './paste'
 import { shownEditorStore } from './shown-editor'
+import { latestClosedTab } from './tabs/closed-tabs'
 import { activeTab, tabsStore } from './tabs/tabs'
 import { textKind } from './text/text-kind'
 
@@ -26,13 +28,13 @@ import { textKind } from './text/text-kind'
  * its own shortcuts.
  */
 export function editorActions(page: Page): readonly PageAction[] {
-  const { active, closed, tabs } = tabsStore(page).getState()
+  const { active, tabs } = tabsStore(page).getState()
   const notAwaited = awaitedIn(page, active)
     ? undefined
     : 'No command in the terminal waits for this tab'
   const { vimKeys, set } = viewStore(page).getState()
   const showPictureAt = editorLinkOf(page.shown).showPictureAt.get()
-  const last = closed.at(-1)
+  const last = latestClosedTab(page)
   const { chart, app } = activeTab(tabsStore(page).getState())
   const kind = textKind(activeTab(tabsStore(page).getState()))
   return inGroup('Manifest', [
@@ -128,10 +130,11 @@ export function editorActions(page: Page): readonly PageAction[] {
     { id: 'open-url', label: 'Open from URL…', run: () => openUrlDialog(page) },
     {
       id: 'reopen-tab',
-      label: last ? `Reopen ${last.name}` : 'Reopen closed tab',
+      label: last ? `Reopen ${last.tab.name}` : 'Reopen closed tab',
       disabled: last ? undefined : 'No closed tabs',
-      run: () => reopenTab(page),
+      run: () => last && reopenTab(page, last),
     },
+    { id: 'closed-tabs', label: 'Closed tabs…', run: () => openClosedTabs(page) },
     ...tabs.map(({ id, name }) => ({
       id: `tab ${id}`,
       label: `Manifest: ${name}`,

@@ -3,6 +3,7 @@ import type { Page } from '../session/owners/page'
 import { showManifest } from '../session/view/panel-order'
 import { notify, openDialog } from '../session/view/ui-state'
 import { type EditorAction, editorRequestsStore } from './requests'
+import type { ClosedTab } from './tabs/closed-tabs'
 import { findTab, TABS_MAX, tabsStore } from './tabs/tabs'
 
 /** Opens the editor panel and queues an action, which runs as soon as the editor can start it. */
@@ -48,12 +49,13 @@ export function openNewController(page: Page): void {
   openInEditor(page, 'untitled.js', NEW_CONTROLLER)
 }
 
-/** Opens the tab that the user closed last. */
-export function reopenTab(page: Page): void {
-  const { tabs, closed, reopen } = tabsStore(page).getState()
+export function reopenTab(page: Page, closed: ClosedTab): void {
   focusEditor(page)
-  if (tabs.length < TABS_MAX) reopen()
-  else notifyTabLimit(page, closed.at(-1)?.name ?? 'another')
+  if (!tabsStore(page).getState().reopen(closed)) notifyTabLimit(page, closed.tab.name)
+}
+
+export function openClosedTabs(page: Page): void {
+  openDialog(page, 'closed-tabs')
 }
 
 export function openExampleTab(page: Page, { id, yaml, script, watch }: Example): boolean {

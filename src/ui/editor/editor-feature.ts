@@ -1,9 +1,10 @@
 import type { Editor } from '../session/owners/features'
 import type { Page } from '../session/owners/page'
 import { fileTabs, showAwaited, userFileTabs, writeFileTab } from './awaited/awaited'
-import { chartsStore, saveChartTabs } from './chart/charts'
+import { chartsStore, writeChartTabs } from './chart/charts'
 import { openInEditor, requestEditorAction } from './editor-commands'
 import { freeTabNames, refreshWorkshopTabs } from './tabs/earlier-tabs'
+import { mergeIntoTab, moveTab } from './tabs/file-changes'
 import {
   closeStarter,
   provideFile,
@@ -29,7 +30,9 @@ export function createEditor(page: Page): Editor {
     freeTabNames: () => freeTabNames(page),
     leftOutFiles: () => chartsStore(page.run).getState().latest?.leftOut ?? [],
     writeFile: (name, text) => writeFileTab(page, name, text),
-    saveChartTabs: () => saveChartTabs(page.shown),
+    mergeFile: (name, merged) => mergeIntoTab(page, name, merged),
+    moveFile: (name, newName) => moveTab(page, name, newName),
+    writeChartTabs: () => writeChartTabs(page.shown),
     provideFile: (name, text, cursor) => provideFile(page, name, text, cursor),
     withdrawFile: (name, text) => withdrawFile(page, name, text),
     showFile: (name) => showFile(page, name),

@@ -49,6 +49,10 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
   const [{ persistNow, persistSoon, cancel }] = useState(() => createPersister(page, editor))
   const active = tabsStore.use((state) => state.active)
   const shownTabId = useRef(active)
+  /** The text after the editor's latest own edit. */
+  const editedText = useRef<string>(undefined)
+  /** Set while the editor takes over its tab's text, which is no edit. */
+  const isFollowing = useRef(false)
   const order = tabsStore.use((state) => state.tabs.map(({ id }) => id).join(' '))
   const awaitsVim = viewStore.use((state) => state.vimKeys) && !isReady
   const theme = useTheme()
@@ -79,8 +83,11 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
       onFormat: () => handlers.current.onFormat(),
       onSelect: () => handlers.current.onSelect(),
       onChange: (id, text) => {
-        tabsStore(page).getState().edit(id, { text })
-        persistSoon(id)
+        if (!isFollowing.current) {
+          editedText.current = text
+          tabsStore(page).getState().edit(id, { text })
+          persistSoon(id)
+        }
         if (editor.current) handlers.current.onChecked(editor.current.isChecked())
       },
     })
@@ -108,13 +115,18 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
     handlers.current.onChecked(current.isChecked())
     handlers.current.onSelect()
   }, [active, editor])
-  // A tab's language changes when it is renamed, or turns out to be a chart's file.
+  // A command may change the shown tab's text. Its language changes when it is renamed, or turns out
+  // to be a chart's file.
   useEffect(() => {
     return tabsStore(page).subscribe((state, before) => {
       const [tab, old] = [activeTab(state), activeTab(before)]
-      const isShown = tab.id === old.id && tab.id === shownTabId.current
-      if (isShown && (tab.name !== old.name || directoryOf(tab) !== directoryOf(old)))
-        editor.current?.show(tab)
+      if (tab.id !== old.id || tab.id !== shownTabId.current) return
+      const isWritten = tab.text !== old.text && tab.text !== editedText.current
+      if (!isWritten && tab.name === old.name && directoryOf(tab) === directoryOf(old)) return
+      editedText.current = undefined
+      isFollowing.current = true
+      editor.current?.show(tab)
+      isFollowing.current = false
     })
   }, [editor])
   useEffect(() => full?.disposeModelsExcept(order.split(' ')), [full, order])

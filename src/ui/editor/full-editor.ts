@@ -50,12 +50,12 @@ async function load(page: Page): Promise<FullEditor> {
       import('./monaco/models'),
       import('./monaco/monaco'),
     ])
-  await prepareMonaco(page)
+  await prepareMonaco(page.home)
   // Otherwise Monaco would insert the first Vim commands as text.
   if (viewStore(page).getState().vimKeys) await import('./vim/vim-keys')
   return {
     create: (options) => createManifestEditor(page, options),
     setTheme: setEditorTheme,
-    disposeModelsExcept,
+    disposeModelsExcept: (ids) => disposeModelsExcept(page, ids),
   }
 }

@@ -1,7 +1,8 @@
-import { syncedTabContents } from '../commands/shell/synced-tab-contents'
+import { pullerOf, syncedTabContents } from '../commands/shell/synced-tab-contents'
 import { readTabFiles, saveTabs } from '../commands/shell/tab-files'
 import type { Session } from '../session/owners/session'
 import { perSession } from '../session/owners/stores'
+import { pullFiles } from './pull-files'
 
 /** How long after a command's last output the files are checked for changes. */
 const debounceMs = 300
@@ -19,6 +20,7 @@ export class SharedFiles {
   constructor(session: Session) {
     this.#session = session
     this.#synced = syncedTabContents(session)
+    pullerOf(session).pull = () => markExistingFilesSynced(session).then(() => pullFiles(session))
     void markExistingFilesSynced(session)
   }
 
@@ -32,7 +34,7 @@ export class SharedFiles {
    */
   noteOutput(): void {
     clearTimeout(this.#timer)
-    this.#timer = setTimeout(() => void this.#pullFiles(), debounceMs)
+    this.#timer = setTimeout(() => void pullerOf(this.#session).pull?.(), debounceMs)
   }
 
   /**
@@ -45,16 +47,6 @@ export class SharedFiles {
 
   close(): void {
     clearTimeout(this.#timer)
-  }
-
-  async #pullFiles(): Promise<void> {
-    for (const { name, text } of await readTabFiles(this.#session)) {
-      if (text === undefined || this.#synced.get(name) === text) continue
-      // A tab in a subdirectory is newer than its file until it is first written.
-      if (name.includes('/') && !this.#synced.has(name)) continue
-      this.#synced.set(name, text)
-      this.#session.page.editor.writeFile(name, text)
-    }
   }
 }
 

@@ -16,7 +16,7 @@ export function transferEntries(session: Session): readonly Entry[] {
     icon: ClipboardList,
     run: () => openDialog(page, 'copy-report'),
   }
-  if (page.isExample) return []
+  if (!supports(session, 'transfer')) return []
   return [
     {
       id: 'export',

@@ -6,6 +6,7 @@ import { formatCount } from '../../base/words'
 import { letterOf } from '../../join/ballot'
 import { VoteAdvice } from '../../lessons/presenter/choices'
 import { totalOf } from '../../lessons/presenter/votes'
+import { useCapability } from '../../session/capabilities'
 import { usePage } from '../../session/owners/contexts'
 import { leaveExample } from '../../session/teaching/open-example'
 import { lessonStore } from '../../session/teaching/open-lesson'
@@ -21,9 +22,10 @@ export function VoteBars() {
   const { asked, own, breaking } = teachingStore.use()
   const open = lessonStore.use((state) => state.open)
   const isPresenting = presenterStore.use((state) => state.on)
+  const hasLessons = useCapability('lessons')
   return (
     <>
-      {open && asked?.poll && !asked.poll.isClosed && !isPresenting && !page.isExample && (
+      {open && asked?.poll && !asked.poll.isClosed && !isPresenting && hasLessons && (
         <div className={BAR}>
           <b className="flex-1">The class is voting.</b>
           <VoteAdvice open={open} />

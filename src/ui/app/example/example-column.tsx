@@ -2,6 +2,7 @@ import { ArrowLeft, Link } from 'lucide-react'
 import { Button } from '../../base/controls/button'
 import { IconButton } from '../../base/controls/icon-button'
 import { copyText } from '../../base/sharing/clipboard'
+import { provideVersion } from '../../editor/tabs/example-tabs'
 import { ExamplePanel } from '../../lessons/example/example-panel'
 import { filesAt, type Row } from '../../lessons/example/excerpt'
 import { encodeLessonHash } from '../../lessons/homework/lesson-link'
@@ -51,7 +52,7 @@ export default function ExampleColumn({ isBrief }: { readonly isBrief: boolean }
   const edit = ({ file: name, number = 1 }: Row) => {
     const moment = { step: open.status.step, hasRun: open.requests.hasRun === true }
     const file = filesAt(open.lesson, moment).find((one) => one.name === name)
-    if (!file || !page.editor.provideFile(name, file.text, { line: number })) return
+    if (!file || !provideVersion(page, name, file.text, number)) return
     page.editor.showFile(name)
     showManifest(page)
   }

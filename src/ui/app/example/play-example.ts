@@ -7,6 +7,7 @@ import { storageKey } from '../../base/saved-data'
 import { sessionItems } from '../../base/session-items'
 import { shellStore } from '../../commands/shell/shell-state'
 import { openExampleTab } from '../../editor/editor-commands'
+import { keepEdits, provideVersion } from '../../editor/tabs/example-tabs'
 import { findTab } from '../../editor/tabs/tabs'
 import { filesAt } from '../../lessons/example/excerpt'
 import { exampleSlideOf } from '../../lessons/playback/example-slides'
@@ -15,6 +16,7 @@ import type { PlayedStep } from '../../lessons/playback/playback-state'
 import { countOf, fieldsOf } from '../../lessons/progress-format'
 import type { ExampleRequest } from '../../session/owners/features'
 import { Page } from '../../session/owners/page'
+import type { Capability } from '../../session/owners/session'
 import { perPage } from '../../session/owners/stores'
 import { flushRun } from '../../session/runs/persist-run'
 import {
@@ -28,6 +30,9 @@ import { isExamRunning, type LessonSource, lessonStore } from '../../session/tea
 import { storyStore } from '../../session/teaching/story-state'
 import { notify } from '../../session/view/ui-state'
 import { commonFeatures } from '../common-features'
+
+/** An example's cluster is never stored, copied or replaced, and its playback paces it. */
+const NOT_IN_EXAMPLES: readonly Capability[] = ['runs', 'setup', 'lessons', 'transfer', 'pacing']
 
 /** `playback` is undefined unless the page is an example's. */
 export const playerOf = perPage((): { playback?: LessonPlayback } => ({}))
@@ -47,6 +52,7 @@ export async function playExample(from: Page, request: ExampleRequest): Promise<
     startEngine: home.startEngine,
     keyScope: home.keyScope,
     home,
+    capabilities: { has: (capability) => !NOT_IN_EXAMPLES.includes(capability) },
     createFeatures: (page) => ({ ...commonFeatures(page), playExample: home.features.playExample }),
   })
   const cancel = () => {
@@ -106,6 +112,7 @@ function show(page: Page): void {
   void flushRun(home)
   // Otherwise the user's terminal would take the focus when it comes back into view.
   shellStore(home.shown).setState({ takesFocus: false })
+  keepEdits(page)
   store.setState({ opening: undefined })
   earlier?.close()
   publish(playbackStore(page).getState().open)
@@ -123,7 +130,7 @@ function show(page: Page): void {
 function updateTabs(page: Page, open: PlayedStep): void {
   const moment = { step: open.status.step, hasRun: open.requests.hasRun === true }
   for (const { name, text, change } of filesAt(open.lesson, moment))
-    if (change && findTab(page, name)) page.editor.writeFile(name, text)
+    if (change && findTab(page, name)) provideVersion(page, name, text)
 }
 
 /** A press while the example starts counts too. Explain, the editor and dialogs keep these keys. */

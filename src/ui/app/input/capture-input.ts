@@ -47,8 +47,8 @@ export const captureInput = perPage((page) => {
     event.preventDefault()
   }
   const options = { capture: true, signal: page.ended }
-  // An example stores nothing, so a file or a paste ends it, and goes to the user's own page.
-  if (!page.isExample) {
+  // A file or a paste ends an example, and goes to the user's own page.
+  if (page === page.home) {
     addEventListener('paste', onPaste, options)
     addEventListener('dragover', onDrag, options)
     addEventListener('drop', onDrag, options)

@@ -1,6 +1,6 @@
 import type { FilesInspection } from '../../../lab/inspections/inspection'
 import type { Session } from '../../session/owners/session'
-import { syncedTabContents } from './synced-tab-contents'
+import { afterPull, syncedTabContents, writeTabFiles } from './synced-tab-contents'
 
 /**
  * Reads the home directory's top-level files, and the files in subdirectories that have an editor
@@ -17,18 +17,22 @@ export async function readTabFiles({ page, engine }: Session): Promise<FilesInsp
   return [...(home?.kind === 'files' ? home.files : []), ...(await Promise.all(nested))]
 }
 
-/** Writes the changed tabs to their files. Undefined if there is nothing to write. */
-export function saveTabs(session: Session): Promise<unknown> | undefined {
-  const { editor } = session.page
+function changedTabs(session: Session) {
   const synced = syncedTabContents(session)
-  const savedCharts = editor.saveChartTabs()
-  const changed = editor
+  return session.page.editor
     .files()
-    .filter(
-      ({ name, text, chart, app }) => !chart && !app && text !== '' && synced.get(name) !== text,
-    )
-  if (changed.length === 0) return savedCharts
-  for (const { name, text } of changed) synced.set(name, text)
-  const writes = changed.map(({ name, text }) => ({ type: 'writeFile', path: name, text }) as const)
-  return session.engine.lab.command(writes).catch(() => [])
+    .filter(({ name, text, chart, app }) => (text || chart || app) && synced.get(name) !== text)
+}
+
+/** Like `writeTabs`, once the tabs have what commands did to their files. */
+export function saveTabs(session: Session): Promise<unknown> | undefined {
+  if (changedTabs(session).length === 0) return undefined
+  return afterPull(session, () => writeTabs(session))
+}
+
+/** Writes the changed tabs to their files at once. Undefined if there is nothing to write. */
+export function writeTabs(session: Session): Promise<unknown> | undefined {
+  const savedCharts = session.page.editor.writeChartTabs()
+  const changed = changedTabs(session).filter(({ chart, app }) => !chart && !app)
+  return changed.length === 0 ? savedCharts : writeTabFiles(session, changed)
 }

@@ -8,7 +8,9 @@ import { lessonTabStore } from '../../session/teaching/lesson-tab'
 import { notify } from '../../session/view/ui-state'
 import { controllerNames, isScriptName } from '../controller/names'
 import { requestEditorAction } from '../editor-commands'
+import { keepClosed } from '../tabs/closed-tabs'
 import { freeTabName } from '../tabs/earlier-tabs'
+import { notifyKept } from '../tabs/notify-kept'
 import { removeStoredTab, START_CURSOR, type Tab } from '../tabs/tab-storage'
 import { activeTab, findTab, hasUserContent, TABS_MAX, tabsStore } from '../tabs/tabs'
 import { isEarlierTab } from '../tabs/workshop-tabs'
@@ -69,7 +71,10 @@ export function showAwaited(page: Page, requested: AwaitedText): () => void {
   awaitedStore(page).setState(({ awaited }) => ({ awaited: [...awaited, added] }))
   requestEditorAction(page, 'focus')
   return () => {
-    if (awaitedIn(page, tab.id)) revertTab(page, added)
+    const awaited = awaitedIn(page, tab.id)
+    if (!awaited) return
+    keepEditsOf(page, awaited)
+    revertTab(page, added)
   }
 }
 
@@ -109,6 +114,15 @@ export function discardAwaited(page: Page, id: string): void {
   awaited.onEnd(awaited.written)
 }
 
+/** The command has stopped waiting, and the user didn't ask to discard the edits. */
+function keepEditsOf(page: Page, awaited: AwaitedTab): void {
+  const { tabs } = tabsStore(page).getState()
+  const tab = tabs.find(({ id }) => id === awaited.tab)
+  if (!tab || tab.text === awaited.text) return
+  keepClosed(page, tab)
+  notifyKept(page, `The command ended before you saved ${tab.name}. Your text is kept.`)
+}
+
 function revertTab(page: Page, awaited: AwaitedTab): void {
   stopAwaiting(page, awaited)
   if (awaited.before === undefined) closeAndGoBack(page, awaited)
@@ -122,8 +136,8 @@ function stopAwaiting(page: Page, { tab }: AwaitedTab): void {
 }
 
 function closeAndGoBack(page: Page, { tab, previousTab }: AwaitedTab): void {
-  const { active, close, show } = tabsStore(page).getState()
-  close(tab)
+  const { active, discard, show } = tabsStore(page).getState()
+  discard(tab)
   if (
     active === tab &&
     tabsStore(page)

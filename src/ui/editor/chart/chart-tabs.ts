@@ -1,6 +1,7 @@
 // Keeps the tabs of charts and apps in sync with the user's computer. A tab's `origin` is the digest
 // of its file: an unedited tab follows the file, and an edited one is saved before the next command.
 import { digestOf, type HomeChart } from '../../../lab/inspections/charts'
+import { syncedTabContents } from '../../commands/shell/synced-tab-contents'
 import type { Session } from '../../session/owners/session'
 import { notify } from '../../session/view/ui-state'
 import { awaitedIn } from '../awaited/awaited'
@@ -31,6 +32,7 @@ export async function syncChartTabs(
       else if (text === undefined) close(id)
       else write(name, text, file)
     }
+    if (file && followsFile(name)) syncedTabContents(session).set(name, findTab(page, name)!.text)
   }
 }
 
@@ -64,7 +66,9 @@ export async function openChartFile(
   const isNew = !findTab(page, path)
   const isOpen = open(path, text)
   if (!isOpen) notifyTabLimit(page, path)
-  else if (isNew)
+  else if (isNew) {
     link(tabsStore(page).getState().active, findFile(charts, path) ?? {}, digestOf(text))
+    syncedTabContents(session).set(path, text)
+  }
   return isOpen
 }

@@ -2,13 +2,16 @@
 
 import { digestOf, type HomeChart } from '../../../lab/inspections/charts'
 import type { LeftOutFile } from '../../../transfer/app/left-out'
+import { afterPull, writeTabFiles } from '../../commands/shell/synced-tab-contents'
 import { isUp } from '../../session/engine/lab-store'
+import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/owners/session'
 import { runStore } from '../../session/owners/stores'
 import { shareStructure } from '../../session/sources/structural-sharing'
 import { workshopProgressOf } from '../../session/teaching/open-workshop'
 import { notify } from '../../session/view/ui-state'
 import { awaitedIn } from '../awaited/awaited'
+import type { Tab } from '../tabs/tab-storage'
 import { activeTab, hasUserContent, isUnsaved, tabsStore } from '../tabs/tabs'
 import { isEarlierTab } from '../tabs/workshop-tabs'
 
@@ -95,16 +98,27 @@ export const appOf = (
 export const hasChartFile = ({ charts = [] }: ChartsState, path: string): boolean =>
   charts.some(({ files }) => files.some((file) => file.path === path))
 
-/** Writes the edited tabs to the files of their charts and apps. Undefined if there is nothing to write. */
-export function saveChartTabs({ page, engine }: Session): Promise<unknown> | undefined {
-  const { tabs, link } = tabsStore(page).getState()
-  const writes = tabs
+function unsavedTabs(page: Page): readonly Tab[] {
+  const { tabs } = tabsStore(page).getState()
+  return tabs
     .filter((tab) => isUnsaved(tab) && !awaitedIn(page, tab.id) && !isEarlierTab(page, tab))
     .filter(({ name }) => hasChartFile(chartsStore(page.run).getState(), name))
-    .map(async ({ id, name: path, text, chart, app }) => {
-      const [result] = await engine.lab.command([{ type: 'writeFile', path, text }]).catch(() => [])
-      if (result?.ok) link(id, { chart, app }, digestOf(text))
-      else if (result) notify(page, `Couldn't save ${result.error}.`, 'bad')
-    })
+}
+
+/** Like `writeChartTabs`, once the tabs have what commands did to their files. */
+export function saveChartTabs(session: Session): Promise<unknown> | undefined {
+  if (unsavedTabs(session.page).length === 0) return undefined
+  return afterPull(session, () => writeChartTabs(session))
+}
+
+/** Writes the edited tabs to the files of their charts and apps. Undefined if there is nothing to write. */
+export function writeChartTabs(session: Session): Promise<unknown> | undefined {
+  const { page } = session
+  const { link } = tabsStore(page).getState()
+  const writes = unsavedTabs(page).map(async (tab) => {
+    const [result] = await writeTabFiles(session, [tab])
+    if (result?.ok) link(tab.id, tab, digestOf(tab.text))
+    else if (result) notify(page, `Couldn't save ${result.error}.`, 'bad')
+  })
   return writes.length > 0 ? Promise.all(writes) : undefined
 }

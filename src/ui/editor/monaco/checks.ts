@@ -1,8 +1,8 @@
 import type { Page } from '../../session/owners/page'
-import { pageStore } from '../../session/owners/stores'
+import { homeStore } from '../../session/owners/stores'
 
 /** Whether the YAML worker, which provides completion and validation, failed to start. */
-export const yamlWorkerStatusStore = pageStore<{ readonly failed: boolean }>(() => ({
+export const yamlWorkerStatusStore = homeStore<{ readonly failed: boolean }>(() => ({
   failed: false,
 }))
 

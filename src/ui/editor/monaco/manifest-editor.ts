@@ -99,7 +99,7 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
   keepCursorInView(editor)
   editor.onDidChangeModel(() => fitLanguage(editor))
   editor.onDidChangeModelLanguage(() => fitLanguage(editor))
-  const shown = new ShownTab(editor, tab)
+  const shown = new ShownTab(page, editor, tab)
   editor.onDidChangeModelContent(({ changes }) => {
     const model = editor.getModel()!
     const text = model.getValue()
@@ -122,18 +122,18 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
     text: () => editor.getModel()!.getValue(),
     replace(text) {
       const before = editor.getPosition()
-      replaceText(editor, editor.getModel()!, text)
+      replaceText(editor.getModel()!, text)
       if (before) editor.setPosition(editor.getModel()!.validatePosition(before))
     },
     textAroundSelection: () => textAround(editor),
     paste: (pasted, repaired) => pasteRepaired(editor, pasted, repaired),
     markErrors(id, marks) {
-      const model = existingModel(id)
+      const model = existingModel(page, id)
       if (model) markErrors(model, marks)
     },
     marksError: (range) => trackedError(editor.getModel()!, range) !== undefined,
     markNotes(id, marks) {
-      const model = existingModel(id)
+      const model = existingModel(page, id)
       if (model) markNotes(model, marks)
     },
     markLines: (marks) => lineMarks.set(lineDecorations(marks)),
@@ -155,7 +155,7 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
 
 function takeOver(page: Page, editor: Editor, handover: Handover): void {
   const model = editor.getModel()!
-  replaceText(editor, model, handover.text)
+  replaceText(model, handover.text)
   const [anchor, cursor] = handover.selection.map((offset) => model.getPositionAt(offset))
   editor.setSelection(monaco.Selection.fromPositions(anchor!, cursor))
   if (handover.hasFocus) editor.focus()
@@ -164,7 +164,7 @@ function takeOver(page: Page, editor: Editor, handover: Handover): void {
   editor.setScrollPosition(handover.scroll, monaco.editor.ScrollType.Immediate)
   for (const tab of tabsStore(page).getState().tabs) {
     const marks = handover.errors.get(tab.id)
-    if (marks?.[0]) markErrors(tab.id === handover.tab ? model : modelOf(tab).model, marks)
+    if (marks?.[0]) markErrors(tab.id === handover.tab ? model : modelOf(page, tab).model, marks)
   }
 }
 
@@ -218,10 +218,12 @@ function fitLineNumbers(editor: Editor): void {
  * folds.
  */
 class ShownTab {
+  readonly #page: Page
   readonly #editor: Editor
   #tab: Tab
 
-  constructor(editor: Editor, tab: Tab) {
+  constructor(page: Page, editor: Editor, tab: Tab) {
+    this.#page = page
     this.#editor = editor
     this.#tab = tab
     this.switchTo(tab)
@@ -237,9 +239,12 @@ class ShownTab {
 
   switchTo(next: Tab): void {
     const editor = this.#editor
+    const shown = modelOf(this.#page, next)
+    // A command may have written the tab's file.
+    replaceText(shown.model, next.text)
     this.saveViewState()
     this.#tab = next
-    const { model, view } = modelOf(next)
+    const { model, view } = shown
     editor.setModel(model)
     fitLineNumbers(editor)
     if (view) editor.restoreViewState(view)
@@ -252,9 +257,9 @@ class ShownTab {
   }
 
   saveViewState(): void {
-    const model = existingModel(this.id)
+    const model = existingModel(this.#page, this.id)
     if (model && this.#editor.getModel() === model)
-      modelOf(this.#tab).view = this.#editor.saveViewState()
+      modelOf(this.#page, this.#tab).view = this.#editor.saveViewState()
   }
 }
 

@@ -173,9 +173,9 @@ function showDescriptions(): void {
 
 let prepared: Promise<void> | undefined
 
-/** Configures Monaco's workers, schema and themes, once per page. */
-export function prepareMonaco(page: Page): Promise<void> {
-  prepared ??= prepare(page)
+/** Configures Monaco's workers, schema and themes, once. The user's own page outlives every example. */
+export function prepareMonaco(home: Page): Promise<void> {
+  prepared ??= prepare(home)
   return prepared
 }
 

@@ -5,7 +5,7 @@ import { withSecondApply } from '../../commands/manifest/new-definitions'
 import { parseStderr } from '../../commands/program'
 import type { ManifestObject, Write } from '../../commands/review/write'
 import { shellHistoryStore } from '../../commands/shell/shell-history'
-import { syncedTabContents } from '../../commands/shell/synced-tab-contents'
+import { pullerOf, syncedTabContents } from '../../commands/shell/synced-tab-contents'
 import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/owners/session'
 import { impersonationFlags } from '../../session/work/acting-user'
@@ -121,6 +121,8 @@ export async function runManifest(
 ): Promise<KubectlResult> {
   const { line, ...program } = commandFor(session.page, action, manifest)
   shellHistoryStore(session.page).getState().add(line)
+  const { pull } = pullerOf(session)
+  if (pull) await pull()
   for (const [file, text] of Object.entries(program.files))
     syncedTabContents(session).set(file, text)
   const byIndex = new Map<number, ObjectOutcome>()

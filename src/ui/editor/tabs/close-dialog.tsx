@@ -22,7 +22,7 @@ export default function CloseDialog({ tab, onClose, onDone }: Props) {
         Close {tab.name}?
       </Heading>
       <p className="text-[13px] text-muted">
-        You've edited this tab. You can reopen it until you leave the page.
+        You've edited this tab. You can reopen it from Closed tabs, in the editor's menu.
       </p>
       <div className="mt-4 flex justify-end gap-2">
         <Button className="h-8" onClick={onDone}>

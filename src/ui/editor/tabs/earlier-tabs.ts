@@ -11,11 +11,11 @@ const withMyPrefix = (name: string): string => name.replace(/[^/]+$/, 'my-$&')
 export function freeTabName(page: Page, name: string, text: string): void {
   const tab = findTab(page, name)
   if (!tab || !isEarlierTab(page, tab)) return
-  const { rename, close } = tabsStore(page).getState()
+  const { rename, discard } = tabsStore(page).getState()
   if (tab.text !== text && hasUserContent(tab)) {
     rename(tab.id, withMyPrefix(name))
     notify(page, `The workshop has its own ${name}, so your tab was renamed.`)
-  } else close(tab.id)
+  } else discard(tab.id)
 }
 
 /** Frees the names of the files that the run has now, so that no tab shows another text than its file. */

@@ -15,7 +15,7 @@ const STARTER_NAME = 'web.yaml'
  * user's own text, it is renamed first. Returns false if there is no room for another tab.
  */
 export function provideFile(page: Page, name: string, text: string, { line = 1 } = {}): boolean {
-  const { open, close, link, rename, edit } = tabsStore(page).getState()
+  const { open, discard, link, rename, edit } = tabsStore(page).getState()
   const existing = findTab(page, name)
   if (existing?.text === text) {
     // A chart's tab is saved only to an existing file, which a new cluster may not have.
@@ -25,7 +25,7 @@ export function provideFile(page: Page, name: string, text: string, { line = 1 }
   // With a hint, even an empty one, a tab counts as an example until the user edits it.
   const placeholder = findPlaceholder(page)
   if (!open(name, text, '')) return false
-  if (placeholder && placeholder !== existing) close(placeholder.id)
+  if (placeholder && placeholder !== existing) discard(placeholder.id)
   const provided = tabsStore(page).getState().active
   edit(provided, { cursor: { line, column: 1, scrollTop: 0 } })
   if (!existing) return true
@@ -34,8 +34,8 @@ export function provideFile(page: Page, name: string, text: string, { line = 1 }
     const renamed = tabsStore(page)
       .getState()
       .tabs.find(({ id }) => id === existing.id)?.name
-    notify(page, `The lesson needs the name ${name}, so your tab is now ${renamed}.`)
-  } else close(existing.id)
+    notify(page, `This step needs the name ${name}, so your tab is now ${renamed}.`)
+  } else discard(existing.id)
   rename(provided, name)
   return true
 }
@@ -43,7 +43,7 @@ export function provideFile(page: Page, name: string, text: string, { line = 1 }
 /** Closes the tab that `provideFile` opened, unless the user has edited it. */
 export function withdrawFile(page: Page, name: string, text: string): void {
   const tab = findTab(page, name)
-  if (tab?.text === text && !hasUserContent(tab)) tabsStore(page).getState().close(tab.id)
+  if (tab?.text === text && !hasUserContent(tab)) tabsStore(page).getState().discard(tab.id)
 }
 
 /** Closes the first visit's unedited example, which a learner would take for the lesson's manifest. */
@@ -54,11 +54,11 @@ export function closeStarter(page: Page): void {
 
 /** Opens the first example, if the editor has nothing else. */
 export function restoreStarter(page: Page): void {
-  const { open, close } = tabsStore(page).getState()
+  const { open, discard } = tabsStore(page).getState()
   const placeholder = findPlaceholder(page)
   if (!placeholder) return
   open(STARTER_NAME, firstExample.yaml, firstExample.watch)
-  close(placeholder.id)
+  discard(placeholder.id)
 }
 
 /** The empty tab that takes the place of the last closed one. Undefined if the editor has any other. */

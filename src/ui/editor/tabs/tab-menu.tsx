@@ -8,6 +8,7 @@ import { removePanel, showManifest } from '../../session/view/panel-order'
 import { presenterStore } from '../../session/view/presenter-mode'
 import { viewStore } from '../../session/view/view-settings'
 import {
+  openClosedTabs,
   openNewController,
   openNewTab,
   openUrlDialog,
@@ -16,6 +17,7 @@ import {
 } from '../editor-commands'
 import { pasteManifest } from '../paste'
 import { textKind } from '../text/text-kind'
+import { latestClosedTab } from './closed-tabs'
 import { activeTab, exampleHintOf, tabsStore } from './tabs'
 
 interface Props {
@@ -33,7 +35,6 @@ export function TabMenu({ onRename, onClose }: Props) {
     picker.current?.click()
   }
   const groups = () => {
-    const last = tabsStore(page).getState().closed.at(-1)
     const tabEntries: (MenuEntry & NeedsCapability)[] = [
       { id: 'new-tab', label: 'New manifest', run: () => openNewTab(page) },
       { id: 'paste-manifest', label: 'Paste a manifest', run: () => void pasteManifest(page) },
@@ -48,9 +49,7 @@ export function TabMenu({ onRename, onClose }: Props) {
       { id: 'open-url', label: 'Open from URL…', run: () => openUrlDialog(page) },
       { id: 'rename-tab', label: 'Rename…', keys: 'F2', run: onRename },
       { id: 'close-tab', label: 'Close tab', keys: 'Del', run: onClose },
-      ...(last
-        ? [{ id: 'reopen-tab', label: `Reopen ${last.name}`, run: () => reopenTab(page) }]
-        : []),
+      ...closedEntries(page),
     ]
     const offered = [manifestEntries(page), tabEntries].map((entries) =>
       supported(session, entries),
@@ -86,6 +85,15 @@ function manifestEntries(page: Page): readonly (MenuEntry & NeedsCapability)[] {
   if (textKind(tab) !== 'manifest' && !tab.app) return []
   const run = () => requestEditorAction(page, 'format')
   return [{ id: 'format', label: 'Format', keys: 'Shift + Alt + F', run }]
+}
+
+function closedEntries(page: Page): readonly MenuEntry[] {
+  const last = latestClosedTab(page)
+  if (!last) return []
+  return [
+    { id: 'reopen-tab', label: `Reopen ${last.tab.name}`, run: () => reopenTab(page, last) },
+    { id: 'closed-tabs', label: 'Closed tabs…', run: () => openClosedTabs(page) },
+  ]
 }
 
 function hideEntries(page: Page): readonly MenuEntry[] {

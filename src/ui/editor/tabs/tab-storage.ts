@@ -1,7 +1,7 @@
-import { isAttachUrl } from '../../base/modes/attach-mode'
-import { browserStorage, storageKey } from '../../base/saved-data'
+import { storageKey } from '../../base/saved-data'
 import type { Page } from '../../session/owners/page'
 import { perPage } from '../../session/owners/stores'
+import { keysOf, readItem, removeItem, writeItem } from './tab-items'
 
 /** A tab's cursor and scroll position. Lines and columns are 1-based. */
 export interface Cursor {
@@ -53,32 +53,9 @@ interface StoredIndex {
 
 const indexKey = () => storageKey('editorTabs')
 const tabKey = (id: string) => storageKey('editorTab') + id
-
-/**
- * The tabs of a real cluster may hold its objects and new Secret values. They end with the browser
- * tab, so that they reach neither the simulator nor a later `kubarium attach` on the same port.
- */
-const tabStorage = (): Storage => (isAttachUrl() ? sessionStorage : browserStorage())
+const readTab = (page: Page, storageId: string) => parseStoredTab(readItem(page, tabKey(storageId)))
 
 export const START_CURSOR: Cursor = { line: 1, column: 1, scrollTop: 0 }
-
-/** Writes JSON to browser storage. Returns false if the storage is full (about 5 MB) or blocked. */
-function write(key: string, value: unknown): boolean {
-  try {
-    tabStorage().setItem(key, JSON.stringify(value))
-    return true
-  } catch {
-    return false
-  }
-}
-
-function read(key: string): unknown {
-  try {
-    return JSON.parse(tabStorage().getItem(key) ?? 'null') as unknown
-  } catch {
-    return null
-  }
-}
 
 /**
  * The text that a page last read or wrote, by storage id. Used to detect writes by other windows,
@@ -98,7 +75,7 @@ export const storageIdOf = (page: Page, id: string): string => forkedStorageIds(
  * otherwise undefined.
  */
 function textFromOtherWindow(page: Page, storageId: string): string | undefined {
-  const text = parseStoredTab(read(tabKey(storageId)))[0]?.text
+  const text = readTab(page, storageId)[0]?.text
   return text === lastSyncedTexts(page).get(storageId) ? undefined : text
 }
 
@@ -107,7 +84,6 @@ function textFromOtherWindow(page: Page, storageId: string): string | undefined 
  * stored. Returns false if the write fails.
  */
 export function persistTab(page: Page, tab: Tab): boolean {
-  if (page.isExample) return true
   const storageId = storageIdOf(page, tab.id)
   const theirs = textFromOtherWindow(page, storageId)
   if (theirs !== undefined && theirs !== tab.text) {
@@ -115,7 +91,7 @@ export function persistTab(page: Page, tab: Tab): boolean {
     forkedStorageIds(page).set(tab.id, `${tab.id}-${Date.now().toString(36)}`)
   }
   const id = storageIdOf(page, tab.id)
-  const isPersisted = write(tabKey(id), { ...tab, id })
+  const isPersisted = writeItem(page, tabKey(id), { ...tab, id })
   if (isPersisted) lastSyncedTexts(page).set(id, tab.text)
   return isPersisted
 }
@@ -126,13 +102,10 @@ export function replaceStoredTab(page: Page, storageId: string, id: string): voi
 }
 
 export function persistTabOrder(page: Page, order: readonly string[], active: string): boolean {
-  return (
-    page.isExample ||
-    write(indexKey(), {
-      order: order.map((id) => storageIdOf(page, id)),
-      active: storageIdOf(page, active),
-    } satisfies StoredIndex)
-  )
+  return writeItem(page, indexKey(), {
+    order: order.map((id) => storageIdOf(page, id)),
+    active: storageIdOf(page, active),
+  } satisfies StoredIndex)
 }
 
 /** After the browser has erased the tabs, another window's text no longer builds on this one's. */
@@ -140,14 +113,15 @@ export function forgetStoredTexts(page: Page): void {
   lastSyncedTexts(page).clear()
 }
 
-export function removeStoredTab(page: Page, id: string): void {
+/** The key of a tab's stored copy. Undefined if another window has written its own text there. */
+export function ownKeyOf(page: Page, id: string): string | undefined {
   const storageId = storageIdOf(page, id)
-  if (page.isExample || textFromOtherWindow(page, storageId) !== undefined) return
-  try {
-    tabStorage().removeItem(tabKey(storageId))
-  } catch {
-    // Browser storage is blocked, so there is nothing to remove.
-  }
+  return textFromOtherWindow(page, storageId) === undefined ? tabKey(storageId) : undefined
+}
+
+export function removeStoredTab(page: Page, id: string): void {
+  const key = ownKeyOf(page, id)
+  if (key) removeItem(page, key)
 }
 
 /**
@@ -155,18 +129,18 @@ export function removeStoredTab(page: Page, id: string): void {
  * lose the others. Tabs that another window wrote are included even if the index lacks them.
  */
 export function readTabs(page: Page): { readonly tabs: readonly Tab[]; readonly active: string } {
-  const index = (read(indexKey()) ?? {}) as Partial<StoredIndex>
+  const index = (readItem(page, indexKey()) ?? {}) as Partial<StoredIndex>
   const order = Array.isArray(index.order) ? index.order : []
-  const unindexed = storedIds().filter((id) => !order.includes(id))
-  const tabs = [...order, ...unindexed].flatMap((id) => parseStoredTab(read(tabKey(String(id)))))
+  const unindexed = storedIds(page).filter((id) => !order.includes(id))
+  const tabs = [...order, ...unindexed].flatMap((id) => readTab(page, String(id)))
   for (const { id, text } of tabs) lastSyncedTexts(page).set(id, text)
   return { tabs, active: String(index.active ?? '') }
 }
 
 /** Returns the stored tabs of a workshop whose text this window hasn't read yet, and marks them as read. */
 export function takeChangedTabs(page: Page, workshop: string): readonly Tab[] {
-  const changed = storedIds()
-    .flatMap((id) => parseStoredTab(read(tabKey(id))))
+  const changed = storedIds(page)
+    .flatMap((id) => readTab(page, id))
     .filter((tab) => tab.workshop === workshop && tab.text !== lastSyncedTexts(page).get(tab.id))
   for (const { id, text } of changed) lastSyncedTexts(page).set(id, text)
   return changed
@@ -174,20 +148,13 @@ export function takeChangedTabs(page: Page, workshop: string): readonly Tab[] {
 
 /** Whether another window has closed a tab that this one has stored or read. */
 export const wasClosedElsewhere = (page: Page, id: string): boolean =>
-  lastSyncedTexts(page).has(storageIdOf(page, id)) && read(tabKey(storageIdOf(page, id))) === null
+  lastSyncedTexts(page).has(storageIdOf(page, id)) &&
+  readItem(page, tabKey(storageIdOf(page, id))) === null
 
-function storedIds(): readonly string[] {
-  try {
-    return Object.keys(tabStorage())
-      .filter((key) => key.startsWith(tabKey('')))
-      .map((key) => key.slice(tabKey('').length))
-      .sort()
-  } catch {
-    return []
-  }
-}
+const storedIds = (page: Page): readonly string[] =>
+  keysOf(page, 'editorTab').map((key) => key.slice(tabKey('').length))
 
-function parseStoredTab(value: unknown): readonly Tab[] {
+export function parseStoredTab(value: unknown): readonly Tab[] {
   const { id, name, text, origin, cursor, watch, head, chart, app, workshop } = (value ??
     {}) as Partial<Tab>
   if (typeof id !== 'string' || typeof name !== 'string' || typeof text !== 'string') return []

@@ -1,5 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest'
 import { pageFixture } from '../../session/owners/session-fixture'
+import { CLOSED_LENGTH_MAX, CLOSED_TABS_MAX, closedTabs, deleteAllClosed } from './closed-tabs'
 import { exampleHintOf, isEdited, TABS_MAX, tabsStore } from './tabs'
 
 /** A fake `localStorage` with a quota in characters. */
@@ -28,6 +29,13 @@ beforeEach(() => {
 })
 
 const names = (tabs: readonly { readonly name: string }[]) => tabs.map(({ name }) => name)
+
+const closedNames = () => closedTabs(pageFixture()).map(({ tab }) => tab.name)
+
+function openAndClose(store: ReturnType<typeof freshTabs>, name: string, text: string): void {
+  store.getState().open(name, text)
+  store.getState().close(store.getState().active)
+}
 
 it('starts with the first example and persists text, order, cursor and the active tab', () => {
   const first = freshTabs()
@@ -87,8 +95,8 @@ it('detects edited tabs and reopens closed ones', () => {
   close(active)
   close(store.getState().active)
   expect(names(store.getState().tabs)).toEqual(['untitled.yaml'])
-  reopen()
-  reopen()
+  for (const closed of closedTabs(pageFixture())) reopen(closed)
+  expect(closedNames()).toEqual([])
   expect(
     store
       .getState()
@@ -118,4 +126,48 @@ it("keeps both versions when two windows edit a tab, but doesn't duplicate an un
   ])
   secondWindow.getState().close(active)
   expect(names(freshTabs().getState().tabs)).toEqual(['web.yaml'])
+})
+
+it('keeps a long name unique and unchanged across a reload', () => {
+  const store = freshTabs()
+  for (const text of ['a', 'b']) store.getState().open(`${'x'.repeat(250)}.yaml`, text)
+  const [, first, second] = names(store.getState().tabs)
+  expect([first, second]).toEqual([`${'x'.repeat(75)}.yaml`, `${'x'.repeat(73)}-2.yaml`])
+  expect(names(freshTabs().getState().tabs)).toEqual(['web.yaml', first, second])
+})
+
+it('SW9 stores closed tabs, but neither an empty one nor the same one twice', () => {
+  const store = freshTabs()
+  for (const name of ['a.yaml', 'b.yaml', 'a.yaml']) openAndClose(store, name, 'a: 1')
+  openAndClose(store, 'empty.yaml', '\n')
+  expect(closedNames()).toEqual(['a.yaml', 'b.yaml'])
+  expect(names(freshTabs().getState().tabs)).toEqual(['web.yaml'])
+  deleteAllClosed(pageFixture())
+  expect(Object.keys(localStorage).filter((key) => key.includes('closed'))).toEqual([])
+})
+
+it('SW9 drops the oldest closed tabs at the limits, and always keeps the latest', () => {
+  vi.stubGlobal('localStorage', storage(5_000_000))
+  const store = freshTabs()
+  for (let i = 0; i <= CLOSED_TABS_MAX; i += 1) openAndClose(store, `${i}.yaml`, 'a: 1')
+  expect(closedNames()).toHaveLength(CLOSED_TABS_MAX)
+  expect(closedNames().at(-1)).toBe('1.yaml')
+  openAndClose(store, 'large.yaml', 'x'.repeat(CLOSED_LENGTH_MAX + 1))
+  expect(closedNames()).toEqual(['large.yaml'])
+})
+
+it('SW9 gives an open tab the room of the oldest closed tabs, but only if that helps', () => {
+  const store = freshTabs()
+  for (const name of ['a.yaml', 'b.yaml', 'c.yaml']) openAndClose(store, name, 'x'.repeat(2500))
+  store.getState().open('too-large.yaml', 'x'.repeat(20_000))
+  expect(closedNames()).toEqual(['c.yaml', 'b.yaml', 'a.yaml'])
+  store.getState().discard(store.getState().active)
+  store.getState().open('large.yaml', 'x'.repeat(5000))
+  expect(store.getState().unpersisted).toEqual([])
+  expect(closedNames()).toEqual(['c.yaml'])
+})
+
+it('SW9 closes a tab that fills the storage', () => {
+  openAndClose(freshTabs(), 'large.yaml', 'x'.repeat(8000))
+  expect(closedNames()).toEqual(['large.yaml'])
 })

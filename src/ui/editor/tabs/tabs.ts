@@ -1,13 +1,14 @@
 import { digestOf } from '../../../lab/inspections/charts'
 import { demoFile, demoManifest } from '../../../lessons/demo/manifest'
-import { readSetting } from '../../base/saved-data'
 import type { Page } from '../../session/owners/page'
-import { pageStore } from '../../session/owners/stores'
+import { pageStore, perPage } from '../../session/owners/stores'
 import { openWorkOf } from '../../session/runs/open-work'
 import { firstExample } from '../examples/first'
+import { type ClosedTab, deleteClosed, keepClosed } from './closed-tabs'
 import {
   directoryOf,
   forgetStoredTexts,
+  ownKeyOf,
   persistTab,
   persistTabOrder,
   readTabs,
@@ -22,15 +23,12 @@ import { openStartId } from './workshop-tabs'
 
 /** The limit on open tabs. More would slow down page load and make the tab bar unusable. */
 export const TABS_MAX = 40
-const CLOSED_MAX = 20
 const NAME_LENGTH_MAX = 80
 
 export interface TabsState {
   readonly tabs: readonly Tab[]
   /** The id of the active tab. At least one tab is always open. */
   readonly active: string
-  /** The tabs closed since the page loaded, most recent last. */
-  readonly closed: readonly Tab[]
   /** The ids of tabs that couldn't be written to browser storage and will be lost on reload. */
   readonly unpersisted: readonly string[]
   /**
@@ -38,9 +36,7 @@ export interface TabsState {
    * Returns false if `TABS_MAX` tabs are open.
    */
   open(name: string, text: string, watch?: string): boolean
-  /**
-   * Reflects a file written outside the editor: replaces the tab of that name, or opens a new tab.
-   */
+  /** Reflects a file written outside the editor, as an edit that the user can undo, or in a new tab. */
   write(name: string, text: string, owner?: TabOwner): void
   /** Like `write`, but the tab follows the tab `id`, which becomes the active one. */
   writeBeside(id: string, name: string, text: string): void
@@ -56,8 +52,12 @@ export interface TabsState {
   rename(id: string, name: string): void
   /** Updates a tab's text or cursor in memory, without persisting it. */
   edit(id: string, changes: Partial<Pick<Tab, 'text' | 'cursor'>>): void
+  /** Moves a tab to the closed tabs, unless it is empty. */
   close(id: string): void
-  reopen(): void
+  /** Closes a tab that holds nothing of the user's, without keeping it. */
+  discard(id: string): void
+  /** Returns false if `TABS_MAX` tabs are open. */
+  reopen(closed: ClosedTab): boolean
   /** Writes a tab to browser storage. */
   persist(id: string): void
   /** Removes the example's hint from a tab. */
@@ -85,30 +85,28 @@ function newTab(name: string, text: string, watch?: string): Tab {
   return { id, name, text, origin: digestOf(text), cursor: START_CURSOR, watch, head }
 }
 
-/** Makes a tab name unique by adding a number if it is taken: `web.yaml`, `web-2.yaml`. */
+/**
+ * Makes a tab name unique by adding a number if it is taken: `web.yaml`, `web-2.yaml`. A name that is
+ * too long keeps its extension and its number.
+ */
 function uniqueName(requested: string, taken: readonly Tab[]): string {
-  const name = requested.includes('/')
-    ? requested
-    : requested.trim().slice(0, NAME_LENGTH_MAX) || 'untitled.yaml'
-  const isTaken = (candidate: string) => taken.some((tab) => tab.name === candidate)
-  if (!isTaken(name)) return name
-  const dot = name.lastIndexOf('.')
-  const [stem, end] = dot > 0 ? [name.slice(0, dot), name.slice(dot)] : [name, '']
-  let number = 2
-  while (isTaken(`${stem}-${number}${end}`)) number += 1
-  return `${stem}-${number}${end}`
+  const isPath = requested.includes('/')
+  const name = isPath ? requested : requested.trim() || 'untitled.yaml'
+  const [, stem = name, extension = ''] = /^(.+)(\.[^./]{1,10})$/.exec(name) ?? []
+  for (let number = 1; ; number += 1) {
+    const end = number === 1 ? extension : `-${number}${extension}`
+    const candidate = (isPath ? stem : stem.slice(0, NAME_LENGTH_MAX - end.length)) + end
+    if (!taken.some((tab) => tab.name === candidate)) return candidate
+  }
 }
 
 function initialTabs(page: Page): Pick<TabsState, 'tabs' | 'active'> {
-  if (page.isExample) {
-    const tab = newTab('untitled.yaml', '')
-    return { tabs: [tab], active: tab.id }
-  }
   const stored = readTabs(page)
   const { yaml, watch } = firstExample
-  const savedManifest = readSetting('manifest')
+  const savedManifest = page.storage.readSetting('manifest')
   const first = () => {
-    if (savedManifest !== undefined) return newTab('web.yaml', savedManifest)
+    if (savedManifest !== undefined)
+      return newTab(savedManifest ? 'web.yaml' : 'untitled.yaml', savedManifest)
     return page.run.start.isFirstVisit
       ? newTab(demoFile, demoManifest, '')
       : newTab('web.yaml', yaml, watch)
@@ -122,6 +120,9 @@ function initialTabs(page: Page): Pick<TabsState, 'tabs' | 'active'> {
   const hasActive = tabs.some(({ id }) => id === stored.active)
   return { tabs, active: hasActive ? stored.active : tabs[0]!.id }
 }
+
+/** Each tab's text before its latest `write`, by id, for an editor that hasn't shown the tab yet. */
+export const textsBeforeWrite = perPage(() => new Map<string, string>())
 
 /**
  * The store of editor tabs. It lives outside React, so that the tabs survive remounts and cluster
@@ -147,7 +148,15 @@ export const tabsStore = pageStore<TabsState>((set, get, page) => {
     change({ tabs: [...get().tabs, tab], active: tab.id })
     get().persist(tab.id)
   }
-  /** The editor shows another text only under another id. */
+  const remove = (id: string) => {
+    const { tabs, active } = get()
+    const index = tabs.findIndex((tab) => tab.id === id)
+    const rest = tabs.filter((tab) => tab.id !== id)
+    const remaining = rest.length > 0 ? rest : [newTab('untitled.yaml', '')]
+    const next = active === id ? remaining[Math.min(index, remaining.length - 1)]!.id : active
+    change({ tabs: remaining, active: next })
+  }
+  /** Under its new id, the tab has no undo history. */
   const replace = (existing: Tab, fresh: Tab) => {
     const { tabs, active } = get()
     replaceStoredTab(page, storageIdOf(page, existing.id), fresh.id)
@@ -167,7 +176,6 @@ export const tabsStore = pageStore<TabsState>((set, get, page) => {
   })
   return {
     ...initialTabs(page),
-    closed: [],
     unpersisted: [],
     open(name, text, watch) {
       const { tabs } = get()
@@ -186,7 +194,9 @@ export const tabsStore = pageStore<TabsState>((set, get, page) => {
       }
       if (existing.text === text && !owner) return
       const { chart, app } = owner ?? existing
-      replace(existing, { ...newTab(name, text), chart, app, workshop: openStartId(page) })
+      if (existing.text !== text) textsBeforeWrite(page).set(existing.id, existing.text)
+      const { id, cursor } = existing
+      update(id, { ...newTab(name, text), id, cursor, chart, app, workshop: openStartId(page) })
     },
     writeBeside(id, name, text) {
       get().write(name, text)
@@ -228,22 +238,26 @@ export const tabsStore = pageStore<TabsState>((set, get, page) => {
       set({ tabs: get().tabs.map((tab) => (tab.id === id ? edited(tab) : tab)) })
     },
     close(id) {
-      const { tabs, active, closed } = get()
-      const index = tabs.findIndex((tab) => tab.id === id)
-      const tab = tabs[index]
-      if (!tab) return
-      const rest = tabs.filter((other) => other !== tab)
-      const remaining = rest.length > 0 ? rest : [newTab('untitled.yaml', '')]
-      const next = active === id ? remaining[Math.min(index, remaining.length - 1)]!.id : active
-      removeStoredTab(page, id)
-      change({ tabs: remaining, active: next, closed: [...closed, tab].slice(-CLOSED_MAX) })
+      const tab = get().tabs.find((candidate) => candidate.id === id)
+      if (!tab || tab.text.trim() === '') return get().discard(id)
+      keepClosed(page, tab, ownKeyOf(page, id))
+      remove(id)
     },
-    reopen() {
-      const { tabs, closed } = get()
-      const tab = closed.at(-1)
-      if (!tab || tabs.length >= TABS_MAX) return
-      set({ closed: closed.slice(0, -1) })
-      add({ ...tab, name: uniqueName(tab.name, tabs) })
+    discard(id) {
+      removeStoredTab(page, id)
+      remove(id)
+    },
+    reopen({ key, tab }) {
+      const { tabs } = get()
+      const same = tabs.find(({ name, text }) => name === tab.name && text === tab.text)
+      if (!same && tabs.length >= TABS_MAX) return false
+      const { id } = same ?? { id: newTabId() }
+      if (same) change({ active: id })
+      else add({ ...tab, id, name: uniqueName(tab.name, tabs) })
+      get().persist(id)
+      // The closed tab stays unless the open one outlives the page.
+      if (page.home === page && !get().unpersisted.includes(id)) deleteClosed(page, key)
+      return true
     },
     dismissHint: (id) => update(id, { watch: undefined }),
     persist(id) {

@@ -33,9 +33,9 @@ export function createPlainEditor({
       area.scrollTop = top - area.clientHeight / 2
   }
   const show = (next: Tab) => {
-    const isRenamed = next.id === shown.id && next.text === area.value
+    const isShown = next.id === shown.id && area.value !== ''
     shown = next
-    if (isRenamed) return
+    if (isShown) return setTextKeepingCursor(area, next.text)
     firstText = next.text
     area.value = next.text
     const offset = offsetOf(area.value, next.cursor.line, next.cursor.column)
@@ -86,6 +86,14 @@ export function createPlainEditor({
     handOver: () => ({ tab: shown.id, firstText, errors, ...stateOf(area) }),
     dispose: () => area.remove(),
   }
+}
+
+function setTextKeepingCursor(area: HTMLTextAreaElement, text: string): void {
+  const { selectionStart, selectionEnd, scrollTop } = area
+  if (area.value === text) return
+  area.value = text
+  area.setSelectionRange(selectionStart, selectionEnd)
+  area.scrollTop = scrollTop
 }
 
 function stateOf(area: HTMLTextAreaElement) {

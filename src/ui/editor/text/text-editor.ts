@@ -72,6 +72,7 @@ export interface TextEditor {
   readonly plain: boolean
   /** Undefined for the textarea. */
   readonly surface?: NoteSurface
+  /** Switches to a tab, or updates the shown one. Monaco can undo a change of its text. */
   show(tab: Tab): void
   text(): string
   cursor(): Cursor

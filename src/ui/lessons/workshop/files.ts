@@ -47,7 +47,9 @@ export async function saveFile(
 /** Shows a file's new text in its tab, if it has one. */
 export function updateTab(session: Session, path: string, text: string): void {
   const name = path.replace(homePrefix, '')
-  if (tabOf(session, name)) session.page.editor.writeFile(name, text)
+  if (!tabOf(session, name)) return
+  syncedTabContents(session).set(name, text)
+  session.page.editor.writeFile(name, text)
 }
 
 /** Resolves a name as the next command will. `pageDirectory` applies until the terminal has gone there. */

@@ -7,7 +7,7 @@ import { findScenarios } from '../../../workshops/format/scenario'
 import { isSimilarFolder } from '../../../workshops/format/versions'
 import type { Workshop, WorkshopFiles } from '../../../workshops/format/workshop'
 import { randomUuid } from '../../base/random-uuid'
-import { saveTabs } from '../../commands/shell/tab-files'
+import { writeTabs } from '../../commands/shell/tab-files'
 import type { WorkshopOptions } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'
@@ -201,12 +201,12 @@ async function show(page: Page, start: RunStart): Promise<void> {
   openDialog(page, undefined)
   leaveLesson(page)
   // The next workshop may need the names of this one's tabs.
-  if (workshopProgressOf(page)) void saveTabs(page.run.present)
+  if (workshopProgressOf(page)) void writeTabs(page.run.present)
   await switchRun(page.run, start, postponedRunStore(page).getState().openFirstRun?.(start))
 }
 
 export async function exitWorkshop(page: Page): Promise<void> {
-  void saveTabs(page.run.present)
+  void writeTabs(page.run.present)
   await switchRun(page.run, { spec: savedSpec(), id: await claimNewRunId() })
   page.editor.restoreStarter()
   notify(page, "The workshop's cluster is kept. Continue it from Learn.")

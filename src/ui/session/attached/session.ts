@@ -28,7 +28,7 @@ export function openAttachedSession(page: Page, client: AttachedClient): Attache
     // The objects of the first lists existed before the page opened.
     hasPast: true,
     attachment: client.attachment,
-    capabilities: new Set(),
+    capabilities: new Set(['transfer']),
     // No engine can fail here. The banner shows the connection's failures.
     engine: {
       transport: withoutDirectWrites(transport),

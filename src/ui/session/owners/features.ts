@@ -74,8 +74,12 @@ export interface Editor {
   /** The files that were left out of the last opened app. */
   leftOutFiles(): readonly LeftOutFile[]
   writeFile(name: string, text: string): void
+  /** Like `writeFile`, for a tab that the user has edited meanwhile. */
+  mergeFile(name: string, merged: MergedFile): void
+  /** Renames the tab of a file that a command has moved. Without `newName`, it closes the tab. */
+  moveFile(name: string, newName: string | undefined): void
   /** Writes the edited tabs that have a `chart` or an `app` to their files. Undefined if there are none. */
-  saveChartTabs(): Promise<unknown> | undefined
+  writeChartTabs(): Promise<unknown> | undefined
 
   /** Puts a lesson's file in a tab. Returns false if there is no room for another tab. */
   provideFile(name: string, text: string, cursor?: { readonly line: number }): boolean
@@ -94,6 +98,12 @@ export interface Editor {
   apply(): void
   /** Finds a field in the editor's files. Undefined if none has it. */
   findOrigin(origin: CallOrigin): Promise<FoundField | undefined>
+}
+
+export interface MergedFile {
+  readonly fileText: string
+  /** The file with the user's edits. Undefined if they conflict with the command's. */
+  readonly text: string | undefined
 }
 
 export interface FoundField {

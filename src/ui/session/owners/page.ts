@@ -1,8 +1,9 @@
 import type { StartEngine } from '../../../hosts/engine/client'
+import { type PageStorage, storageInBrowser, storageOfExample } from '../../base/page-storage'
 import type { Editor, Features, StageCommands } from './features'
 import { Owner } from './owner'
 import type { Run } from './run'
-import type { Session } from './session'
+import type { Capabilities, Session } from './session'
 
 export interface PageOptions {
   readonly startEngine: StartEngine
@@ -12,6 +13,8 @@ export interface PageOptions {
   readonly isPlayer?: boolean
   /** The user's own page, if this one plays an example in front of it. */
   readonly home?: Page
+  /** What its sessions offer. The default is all that the simulator can do. */
+  readonly capabilities?: Capabilities
   /** The element in which the page's shortcuts work. The default is the whole window. */
   readonly keyScope?: HTMLElement | undefined
 }
@@ -30,20 +33,25 @@ export class Page extends Owner {
   readonly keyScope: HTMLElement | undefined
   /** The user's own page. It is this one, except in an example. */
   readonly home: Page
-  /** Whether this page plays an example in front of `home`. It then stores no run, tab or progress. */
+  /** Whether this page plays an example in front of `home`. Only its layout may depend on that. */
   readonly isExample: boolean
+  readonly storage: PageStorage
+  readonly capabilities: Capabilities
   /** Undefined while no stage is mounted. */
   stage: StageCommands | undefined
   #run: Run | undefined
   #unsubscribe: (() => void) | undefined
 
-  constructor({ startEngine, createFeatures, isPlayer = false, home, keyScope }: PageOptions) {
+  constructor(options: PageOptions) {
     super()
+    const { startEngine, createFeatures, isPlayer = false, home, keyScope } = options
     this.startEngine = startEngine
     this.isPlayer = isPlayer
     this.keyScope = keyScope
     this.home = home ?? this
     this.isExample = home !== undefined
+    this.storage = home ? storageOfExample() : storageInBrowser
+    this.capabilities = options.capabilities ?? { has: () => true }
     this.features = createFeatures?.(this) ?? {}
     this.onClose(() => this.#run?.close())
   }

@@ -12,37 +12,33 @@ import type { Page } from './page'
  * A feature of the simulation, which a real cluster lacks:
  * - `faults`: power, network and process faults, and the cloud provider's operations
  * - `clock`: pausing, speeding up and stepping virtual time, and its pending timers
+ * - `pacing`: Auto, which holds the clock and skips waits
  * - `xray`: what no API reports, such as a machine's power, processes and messages
  * - `runs`: the recorded run, with going back, saving and links
  * - `setup`: new clusters, added workers, and described or built images
  * - `terminal`: shells, on the user's computer and in containers
  * - `traffic`: requests that the page sends through the cluster's network
  * - `lessons`: lessons, challenges and the welcome
+ * - `transfer`: copying objects from or to another cluster. Unlike the others, a real cluster has it
  * - `directWrites`: writes that run without a review, and their Undo
  * - `impersonation`: acting as another user
  */
 export type Capability =
   | 'faults'
   | 'clock'
+  | 'pacing'
   | 'xray'
   | 'runs'
   | 'setup'
   | 'terminal'
   | 'traffic'
   | 'lessons'
+  | 'transfer'
   | 'directWrites'
   | 'impersonation'
 
 export interface Capabilities {
   has(capability: Capability): boolean
-}
-
-/** The simulator has every capability. */
-const simulatorCapabilities: Capabilities = { has: () => true }
-
-/** An example's cluster is never stored or replaced. */
-const exampleCapabilities: Capabilities = {
-  has: (capability) => capability !== 'runs' && capability !== 'setup' && capability !== 'lessons',
 }
 
 export interface SessionParts {
@@ -85,8 +81,7 @@ export class Session extends Owner {
     this.spec = parts.spec
     this.hasPast = parts.hasPast
     this.attachment = parts.attachment
-    this.capabilities =
-      parts.capabilities ?? (parts.page.isExample ? exampleCapabilities : simulatorCapabilities)
+    this.capabilities = parts.capabilities ?? parts.page.capabilities
     this.engine = engine
     this.cluster = parts.cluster
     this.lab = lab

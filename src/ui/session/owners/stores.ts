@@ -2,13 +2,7 @@
 // returns its owner's own value.
 import { createStore, type ExtractState, type StoreApi, useStore } from 'zustand'
 import { jsonEqual } from '../../../std/json-equal'
-import {
-  initialSetting,
-  readSetting,
-  type SettingName,
-  type Settings,
-  writeSetting,
-} from '../../base/saved-data'
+import type { SettingName, Settings } from '../../base/saved-data'
 import { derive, type Source } from '../sources/derive'
 import { usePage, useRun, useSession } from './contexts'
 import type { Definition, Owner } from './owner'
@@ -125,33 +119,23 @@ export function sessionStore<T>(
   return defineStore(useSession, init, start)
 }
 
-/** An example begins with the default of these settings, and keeps its changes to itself. */
-const PICTURE_SETTINGS: readonly SettingName[] = [
-  'showSystem',
-  'feedOpen',
-  'tablesOpen',
-  'arrangement',
-]
-
 /** Defines a page's state whose fields `names` are the settings of those names, so they survive a reload. */
 export function savedStore<T extends Partial<Settings>>(
   names: readonly (keyof T & SettingName)[],
   init: Init<Page, T, Omit<T, SettingName> & Partial<T>>,
   start?: Start<Page, T>,
 ): StoreOf<Page, T> {
-  const isOwn = (page: Page, name: SettingName) => page.isExample && PICTURE_SETTINGS.includes(name)
-  const load = (page: Page) =>
-    Object.fromEntries(
-      names.map((name) => [name, isOwn(page, name) ? initialSetting(name) : readSetting(name)]),
-    )
+  const load = ({ storage }: Page) =>
+    Object.fromEntries(names.map((name) => [name, storage.readSetting(name)]))
   const storeOf = pageStore<T>(
     (set, get, page) => ({ ...load(page), ...init(set, get, page) }) as T,
     (store, page) => {
+      const { storage, home } = page
       store.subscribe((state, before) => {
         for (const name of names) {
-          if (jsonEqual(state[name], before[name]) || isOwn(page, name)) continue
-          if (page.isExample) storeOf(page.home).setState({ [name]: state[name] } as Partial<T>)
-          else writeSetting<SettingName>(name, state[name])
+          if (jsonEqual(state[name], before[name])) continue
+          if (storage.ownsSetting(name)) storage.writeSetting<SettingName>(name, state[name])
+          else storeOf(home).setState({ [name]: state[name] } as Partial<T>)
         }
       })
       start?.(store, page)

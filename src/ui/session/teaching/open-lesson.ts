@@ -3,8 +3,8 @@
 import type { StepStatus } from '../../../lab/lessons/lesson-step'
 import type { Lesson, Problem, Step } from '../../../lessons/format/lesson'
 import { isEmbedded } from '../../base/modes/embedded'
+import { storageInBrowser } from '../../base/page-storage'
 import { storageKey } from '../../base/saved-data'
-import { sessionItems } from '../../base/session-items'
 import type { Page } from '../owners/page'
 import type { Session } from '../owners/session'
 import { pageStore } from '../owners/stores'
@@ -79,9 +79,9 @@ export interface LessonState {
 }
 
 /** What the browser tab showed before a reload. Undefined if it has no record, or a damaged one. */
-export function storedLessonType(): LessonState['restoring'] {
+export function storedLessonType({ session } = storageInBrowser): LessonState['restoring'] {
   try {
-    const stored = !isEmbedded && JSON.parse(sessionItems.getItem(storageKey('lesson')) ?? 'null')
+    const stored = !isEmbedded && JSON.parse(session.getItem(storageKey('lesson')) ?? 'null')
     if (!stored) return undefined
     return stored.isExamRunning ? 'exam' : 'lesson'
   } catch {
@@ -90,7 +90,7 @@ export function storedLessonType(): LessonState['restoring'] {
 }
 
 export const lessonStore = pageStore<LessonState>((_set, _get, page) => ({
-  restoring: page.isExample ? undefined : storedLessonType(),
+  restoring: storedLessonType(page.storage),
 }))
 
 export function updateOpenLesson(page: Page, changes: Partial<OpenLesson>): void {

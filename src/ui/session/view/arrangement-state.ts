@@ -1,4 +1,3 @@
-import { readSetting } from '../../base/saved-data'
 import { savedStore } from '../owners/stores'
 
 export type Arrangement = 'machines' | 'app'
@@ -24,8 +23,8 @@ export function parseArrangement(stored: unknown): Arrangement {
   return APP_NAMES.includes(stored) ? 'app' : 'machines'
 }
 
-export const arrangementStore = savedStore<ArrangementState>(['arrangement'], (set, get) => ({
-  arrangement: parseArrangement(readSetting('arrangement')),
+export const arrangementStore = savedStore<ArrangementState>(['arrangement'], (set, get, page) => ({
+  arrangement: parseArrangement(page.storage.readSetting('arrangement')),
   isPreview: false,
   set: (arrangement) => set({ arrangement, isPreview: false }),
   startPreview() {

@@ -52,6 +52,7 @@ export type Dialog =
   | 'examples'
   | 'workshop'
   | 'open-url'
+  | 'closed-tabs'
   | 'export'
   | 'copy'
   | 'copy-report'

@@ -1,5 +1,5 @@
 import type { Settings } from '../../base/saved-data'
-import { initialSetting, readSetting, writeSetting } from '../../base/saved-data'
+import { initialSetting } from '../../base/saved-data'
 import { small } from '../../base/window-width'
 import { savedStore } from '../owners/stores'
 
@@ -24,11 +24,11 @@ interface ViewSettings extends ViewValues {
   reset(): void
 }
 
-/** `editorOpen` is neither read nor saved in a small window, where the editor covers the stage, or in an example. */
+/** `editorOpen` is neither read nor saved in a small window, where the editor covers the stage. */
 export const viewStore = savedStore<ViewSettings>(
   NAMES,
   (set, _get, page) => ({
-    editorOpen: readSetting('editorOpen') && !small.matches() && !page.isExample,
+    editorOpen: page.storage.readSetting('editorOpen') && !small.matches(),
     set: (changes) => set(changes),
     reset: () => {
       const names = [...NAMES, 'editorOpen'] as const
@@ -37,7 +37,7 @@ export const viewStore = savedStore<ViewSettings>(
   }),
   (store, page) =>
     store.subscribe(({ editorOpen }, before) => {
-      if (editorOpen !== before.editorOpen && !small.matches() && !page.isExample)
-        writeSetting('editorOpen', editorOpen)
+      if (editorOpen !== before.editorOpen && !small.matches())
+        page.storage.writeSetting('editorOpen', editorOpen)
     }),
 )
