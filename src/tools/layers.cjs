@@ -13,6 +13,7 @@ const table = {
     'engine/(client|(attached|waiting)-client|delayed-transport|lab-calls|protocol|request-handler)',
     'engine/(apply-copy|download/(clone|github|own-files|route)|trial-worker)',
     'what-if/(fixes|pool|report|run-report|shortcut|text|trial)',
+    'additions',
     'class',
     'workshops',
     'lessons',
@@ -81,7 +82,9 @@ const table = {
     'sim/time',
   ],
 
-  'what-if': ['cluster', 'transfer', 'lab', 'client', 'api', 'sim'],
+  'what-if': ['additions', 'cluster', 'transfer', 'lab', 'client', 'api', 'sim'],
+
+  additions: ['explain', 'lab', 'api'],
 
   site: [],
 
