@@ -2,9 +2,11 @@
 import { parseJson } from '../../../class/messages'
 import { findExample, loadExample } from '../../../lessons/examples/catalog'
 import { parseLesson } from '../../../lessons/format/parse-lesson'
+import { clickerMoveOf } from '../../base/input/clicker'
 import { isInOverlay } from '../../base/input/shortcut-handler'
 import { storageKey } from '../../base/saved-data'
 import { sessionItems } from '../../base/session-items'
+import { parseExampleLink } from '../../base/sharing/example-link'
 import { shellStore } from '../../commands/shell/shell-state'
 import { openExampleTab } from '../../editor/editor-commands'
 import { keepEdits, provideVersion } from '../../editor/tabs/example-tabs'
@@ -122,7 +124,7 @@ function show(page: Page): void {
   page.onClose(() => home.ended.aborted || storeExample(undefined))
   home.ended.addEventListener('abort', () => page.close(), { signal: page.ended })
   // A link to a lesson or a cluster is for the user's own page, which reads it once it is back.
-  const onLink = () => location.hash && !location.hash.startsWith('#example=') && leaveExample(page)
+  const onLink = () => location.hash && !parseExampleLink(location.hash) && leaveExample(page)
   addEventListener('hashchange', onLink, { signal: page.ended })
 }
 
@@ -136,8 +138,9 @@ function updateTabs(page: Page, open: PlayedStep): void {
 /** A press while the example starts counts too. Explain, the editor and dialogs keep these keys. */
 function bindClicker(page: Page, started: Promise<unknown>): void {
   const onKeyDown = (event: KeyboardEvent) => {
-    const { key, target, ctrlKey, metaKey, shiftKey, altKey } = event
-    if ((key !== 'PageDown' && key !== 'PageUp') || ctrlKey || metaKey || shiftKey || altKey) return
+    const direction = clickerMoveOf(event)
+    if (!direction) return
+    const { target } = event
     const { shown, opening } = exampleStore(page).getState()
     const isInEditor = target instanceof Element && target.closest('.monaco-editor') !== null
     if (shown?.page === page && (opening || isInEditor || storyStore(page).getState().request))
@@ -145,7 +148,7 @@ function bindClicker(page: Page, started: Promise<unknown>): void {
     if (isInOverlay(target)) return
     event.preventDefault()
     event.stopImmediatePropagation()
-    const move = () => playerOf(page).playback?.[key === 'PageDown' ? 'next' : 'back']()
+    const move = () => playerOf(page).playback?.[direction]()
     if (!event.repeat) started.then(move, () => {})
   }
   addEventListener('keydown', onKeyDown, { capture: true, signal: page.ended })
