@@ -1,4 +1,5 @@
 // What a student reports to the teacher, and what the teacher shows to every student.
+
 import {
   boolean,
   type Check,
@@ -9,6 +10,7 @@ import {
   optional,
   time,
 } from '../lab/commands/checks'
+import { shortenEnd } from '../std/shorten'
 import {
   CHOICES_MAX,
   FINISHED_LESSONS_MAX,
@@ -42,7 +44,7 @@ const sentence = text(SENTENCE_LENGTH_MAX)
 
 /** Shortens text to a limit of the protocol. */
 export const clip = (value: string, lengthMax: number): string =>
-  value.length > lengthMax ? `${value.slice(0, lengthMax - 1)}…` : value
+  value.length > lengthMax ? shortenEnd(value, lengthMax - 1) : value
 
 export interface LessonName {
   readonly id: string
