@@ -1,5 +1,7 @@
 // Describes a claim together with its volume and attachments, which the stage draws as one disk.
+
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/generated/core-v1'
+import { compareQuantity, mustQuantity } from '../../../api/machinery/quantity'
 import { keyOf } from '../../../api/object'
 import { attachmentWait } from '../../../explain/storage/attachment-wait'
 import { claimWait } from '../../../explain/storage/claim-wait'
@@ -170,4 +172,11 @@ export function expansionStep(claim: PersistentVolumeClaim): string | undefined 
   if (trueCondition(claim, 'FileSystemResizePending'))
     return `The kubelet grows the file system to ${size}, while a pod has it mounted.`
   return trueCondition(claim, 'Resizing') && `The CSI resizer grows the disk to ${size}.`
+}
+
+/** Returns the size that a claim really has. Undefined unless it asks for more. */
+export function smallerCapacityOf({ spec, status }: PersistentVolumeClaim): string | undefined {
+  const [wanted, actual] = [spec.resources?.requests?.storage, status?.capacity?.storage]
+  if (wanted === undefined || actual === undefined) return undefined
+  return compareQuantity(mustQuantity(actual), mustQuantity(wanted)) < 0 ? `${actual}` : undefined
 }

@@ -13,6 +13,13 @@ import { trueCondition } from '../objects/conditions'
 import { containerViews } from '../pod/container-view'
 import { cronJob } from './cron-job'
 
+type JobField = 'completions' | 'parallelism' | 'backoffLimit'
+type CronJobField =
+  | 'schedule'
+  | 'suspend'
+  | 'concurrencyPolicy'
+  | `${'successful' | 'failed'}JobsHistoryLimit`
+
 interface Facts {
   readonly pods: readonly Pod[]
   /** A CronJob's Jobs, oldest first. */
@@ -68,7 +75,7 @@ function jobMeters(spec: JobSpec, job: Job | undefined, pods: readonly Pod[]): r
 }
 
 /** For a CronJob, the meters are those of its latest Job. */
-export function jobFigure(object: Job | CronJob, field: string, facts: Facts): FieldFigure {
+export function jobFigure(object: Job | CronJob, field: JobField, facts: Facts): FieldFigure {
   const spec = 'jobTemplate' in object.spec ? object.spec.jobTemplate.spec! : object.spec
   const job = object.kind === 'CronJob' ? facts.jobs.at(-1) : (object as Job)
   const pods = facts.pods.filter((pod) => controllerOf(pod)?.uid === job?.metadata.uid)
@@ -108,7 +115,11 @@ const CONCURRENCY_RULES: { readonly [policy: string]: string } = {
   Replace: 'A Job that still runs is deleted when the next one is due.',
 }
 
-export function cronJobFigure(object: CronJob, field: string, { jobs, lab }: Facts): FieldFigure {
+export function cronJobFigure(
+  object: CronJob,
+  field: CronJobField,
+  { jobs, lab }: Facts,
+): FieldFigure {
   const { schedule, timeZone, suspend = false, concurrencyPolicy = 'Allow' } = object.spec
   const figure = { field, steps: [nextRun(object, lab)], tags: jobs.toReversed().map(tagOf) }
   if (field === 'schedule') {

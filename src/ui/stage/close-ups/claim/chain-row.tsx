@@ -14,6 +14,7 @@ import {
   claimView,
   type DiskView,
   expansionStep,
+  smallerCapacityOf,
   unclaimedVolumeView,
 } from '../../../kinds/storage/disk-view'
 import { volumeWaitsOf } from '../../../kinds/storage/disks'
@@ -26,7 +27,7 @@ import { useSession } from '../../../session/owners/contexts'
 import { useValue } from '../../../session/sources/hooks'
 import { usePodView } from '../../pods/pod-hooks'
 import { Arrow, Box, litBy, Name, Status } from '../parts'
-import { type Chain, partsAt, smallerCapacityOf } from './claim-model'
+import { type Chain, partsAt } from './claim-model'
 
 interface Props {
   readonly chain: Chain

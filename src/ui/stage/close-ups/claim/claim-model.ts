@@ -8,7 +8,6 @@ import type {
 } from '../../../../api/generated/core-v1'
 import { containersOf } from '../../../../api/machinery/pod-containers'
 import { isPodTerminal } from '../../../../api/machinery/pod-phase'
-import { compareQuantity, mustQuantity } from '../../../../api/machinery/quantity'
 import type { KubeObject } from '../../../../api/object'
 import { claimNameOf, storageAnnotations } from '../../../../api/storage/claims'
 import { templateOf } from '../../../../explain/references/pod-template'
@@ -155,13 +154,6 @@ export function chainsOf(input: ClaimInput): readonly Chain[] {
   }
   const isMarked = ({ volumeName }: Chain) => Number(volumeName === mark?.item)
   return workloadChains(input).toSorted((a, b) => isMarked(b) - isMarked(a))
-}
-
-/** Returns the size that a claim really has. Undefined unless it asks for more. */
-export function smallerCapacityOf({ spec, status }: PersistentVolumeClaim): string | undefined {
-  const [wanted, actual] = [spec.resources?.requests?.storage, status?.capacity?.storage]
-  if (wanted === undefined || actual === undefined) return undefined
-  return compareQuantity(mustQuantity(actual), mustQuantity(wanted)) < 0 ? `${actual}` : undefined
 }
 
 export interface Deletion {
