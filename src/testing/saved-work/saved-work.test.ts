@@ -117,7 +117,7 @@ it.each([
     'a command that overwrites what was typed meanwhile',
     runStudentSwarm,
     () =>
-      replace('../../ui/terminal/merge-edits', {
+      replace('../../std/merge-edits', {
         mergeEdits: (_original: string, _user: string, command: string) => command,
       }),
   ],

@@ -1,8 +1,8 @@
 // Copies into the editor's tabs what commands have done to the user's files (SW11).
 import { type ChangedFile, digestOf } from '../../lab/inspections/charts'
+import { mergeEdits } from '../../std/merge-edits'
 import { syncedTabContents } from '../commands/shell/synced-tab-contents'
 import type { Session } from '../session/owners/session'
-import { mergeEdits } from './merge-edits'
 
 export async function pullFiles(session: Session): Promise<void> {
   const { editor } = session.page

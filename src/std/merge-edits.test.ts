@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { mergeEdits } from './merge-edits'
+import { mergeEdits, undoEdit } from './merge-edits'
 
 it.each([
   ['edits of different lines', 'a\nb\nc\n', 'A\nb\nc\n', 'a\nb\nC\n', 'A\nb\nC\n'],
@@ -12,4 +12,15 @@ it.each([
   ['nothing if the user writes in removed lines', 'a\nb\n', 'a\nx\nb\n', '', undefined],
 ])('merges %s', (_, original, user, command, merged) => {
   expect(mergeEdits(original, user, command)).toBe(merged)
+})
+
+it.each([
+  ['with a filled-in line', 'a\nname: mine\nb\nname: x\n', 'a\nname: x\n'],
+  ['with a line that was added inside it', 'a\nname: x\nmore\nb\nname: x\n', 'a\nname: x\n'],
+  ['only if no edit reaches beyond it', 'A\nname: y\nB\nname: z\nc\n', undefined],
+  ['and keeps an edit of the line before', 'A\nname: y\nb\nname: x\n', 'A\nname: x\n'],
+  ['and keeps lines at the end', 'a\nname: x\nb\nname: x\nc\n', 'a\nname: x\nc\n'],
+])('undoes a change %s', (_, current, undone) => {
+  const change = { before: 'a\nname: x\n', after: 'a\nname: x\nb\nname: x\n' }
+  expect(undoEdit({ ...change, lines: [{ first: 2, last: 3 }] }, current)).toBe(undone)
 })
