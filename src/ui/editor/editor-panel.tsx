@@ -184,6 +184,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
         onGoTo={goTo}
         onDismiss={() => runs.dismiss(outcomeKey)}
         onCreateNamespace={hasRemedies ? createNamespace : undefined}
+        onRecreate={(path) => runs.start('apply', { recreate: path })}
         onDifferences={hasDifferences ? () => setPreviews(outcome?.previews) : undefined}
       />
       <Suspense>

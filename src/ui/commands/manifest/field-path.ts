@@ -59,6 +59,10 @@ export function fieldProblems(status: Partial<Status>, object?: object): readonl
   return [typeProblem(message, object) ?? { path: [], message }]
 }
 
+/** Whether an error of the API server says that a field of an existing object can't be changed. */
+export const isImmutableError = (message: string): boolean =>
+  /is immutable|may not change|cannot change roleRef|updates to .* are forbidden/.test(message)
+
 const MISMATCH = /cannot unmarshal (\w+)(?: (\S+))? into Go struct field \w+\.([\w.[\]]+) of type/
 
 /**

@@ -10,6 +10,7 @@ import {
 } from '../../../api/object'
 import type { ApplyEffect } from '../../../lab/explanations/apply-effect'
 import { childAt, fieldOf } from '../../../std/plain-object'
+import { isImmutableError } from '../../commands/manifest/field-path'
 import { configEffect } from '../../kinds/workloads/config-effect'
 import { type Effect, type Update, workloadEffects } from '../../kinds/workloads/workload-effects'
 import type { ClusterStore } from '../../session/objects/cluster-store'
@@ -122,9 +123,7 @@ function refusalEffect(
     causes.find(({ field }) => fields.some((one) => one.join('.').startsWith(dotted(field)))) ??
     causes[0]
   const blamed = dotted(unknownField ?? cause?.field)
-  const isImmutable = /immutable|may not change|updates to statefulset spec/.test(
-    cause?.message ?? message,
-  )
+  const isImmutable = isImmutableError(cause?.message ?? message)
   const reason = unknownField ? 'unknown field' : isImmutable ? 'immutable' : 'invalid'
   const suspects =
     fields.length === 1 ? fields : fields.filter((field) => field.join('.').startsWith(blamed))

@@ -1,8 +1,9 @@
 import { ChevronDown, CircleCheck, CircleX, FileDiff, Info, Minus } from 'lucide-react'
-import { useEffect, useEffectEvent, useState } from 'react'
+import { Suspense, useEffect, useEffectEvent, useState } from 'react'
 import { Button } from '../../base/controls/button'
 import { CloseButton } from '../../base/controls/close-button'
 import { ManualLink } from '../../base/controls/manual-link'
+import { lazyComponent } from '../../base/loading/lazy-component'
 import { ForbiddenHelp } from '../../commands/access/forbidden-help'
 import { CorrectionButton } from '../../commands/correction-button'
 import { usePage, useSession } from '../../session/owners/contexts'
@@ -12,12 +13,16 @@ import { correctionOf } from '../edits/correction'
 import { activeTab, tabsStore } from '../tabs/tabs'
 import { type FileRange, type Message, needsAttention, UNFOLDED_OBJECTS_MAX } from './message'
 
+const RecreateButton = lazyComponent(() => import('./recreate-button'))
+
 interface Props {
   readonly messages: readonly Message[]
   onGoTo(range: FileRange): void
   onDismiss(): void
   /** Creates a missing namespace, and applies again. Undefined if the page offers no remedies. */
   readonly onCreateNamespace?: ((name: string) => void) | undefined
+  /** Deletes the object at an API path, and applies again. */
+  onRecreate(path: string): void
   /** Opens the dry run's diff. Undefined if there are no differences to show. */
   onDifferences?(): void
 }
@@ -109,13 +114,13 @@ export function MessageList({ messages, onDismiss, onDifferences, ...actions }: 
   )
 }
 
-interface ItemProps extends Pick<Props, 'onGoTo' | 'onCreateNamespace'> {
+interface ItemProps extends Pick<Props, 'onGoTo' | 'onCreateNamespace' | 'onRecreate'> {
   readonly message: Message
 }
 
-function MessageItem({ message, onGoTo, onCreateNamespace }: ItemProps) {
+function MessageItem({ message, onGoTo, onCreateNamespace, onRecreate }: ItemProps) {
   const page = usePage()
-  const { tone, text, range, subject } = message
+  const { tone, text, range, subject, immutablePath } = message
   const [, missingNamespace] = /namespaces "([a-z0-9-]+)" not found/.exec(text) ?? []
   const Icon = ICONS[tone]
   return (
@@ -154,6 +159,9 @@ function MessageItem({ message, onGoTo, onCreateNamespace }: ItemProps) {
         )}
         {message.typo && <SpellingButton message={message} />}
         <ForbiddenHelp message={text} />
+        <Suspense>
+          {immutablePath && <RecreateButton path={immutablePath} onRecreate={onRecreate} />}
+        </Suspense>
         {missingNamespace && onCreateNamespace && (
           <Button
             className="mt-1 flex h-7 px-2 text-xs"

@@ -24,6 +24,8 @@ export interface Message extends Pick<FieldProblem, 'typo'> {
   readonly outcome?: string
   /** The number of objects that the message stands for. Undefined for one. */
   readonly count?: number
+  /** The API path of an object that was refused only for immutable fields, on its first error. */
+  readonly immutablePath?: string | undefined
 }
 
 /** Whether the results hold an error or a warning, and so must stay until the user clears them. */

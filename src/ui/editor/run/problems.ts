@@ -1,14 +1,19 @@
 import type { ObjectOutcome } from '../../../client/connection'
-import { type FieldProblem, fieldProblems } from '../../commands/manifest/field-path'
+import {
+  type FieldProblem,
+  fieldProblems,
+  isImmutableError,
+} from '../../commands/manifest/field-path'
 import { loadSchema } from '../../commands/manifest/kubernetes-schema'
 import type { FieldRef } from '../../commands/manifest/manifest-protocol'
 import { definitionIn } from '../../commands/manifest/new-definitions'
 import { withHint } from './hints'
+import type { Message } from './message'
 import type { LocatedObject } from './objects'
 
 export type FieldLocation = FieldRef & Pick<LocatedObject, 'file'>
 
-interface Problem extends Pick<FieldProblem, 'typo'> {
+interface Problem extends Pick<Message, 'typo' | 'immutablePath'> {
   readonly text: string
   /** The field that caused the error. `NO_LOCATION` if no line of the manifest is at fault. */
   readonly location: FieldLocation
@@ -29,7 +34,7 @@ export async function problemsOf(
   if (failed.length === 0) return []
   const schema = await loadSchema()
   const values = objects.map(({ value }) => value)
-  return failed.flatMap(({ index, name, failure = {} }): readonly Problem[] => {
+  return failed.flatMap(({ index, name, path: objectPath, failure = {} }): readonly Problem[] => {
     const { file, document = -1, itemPath = [], value = {} } = objects[index] ?? {}
     const label = name ?? (value.metadata as { readonly name?: unknown } | undefined)?.name
     const withLabel = (message: string) => (label ? `${label}: ${message}` : message)
@@ -40,7 +45,11 @@ export async function problemsOf(
       )
       return [{ text, location: NO_LOCATION, outcome: 'unanswered' }]
     }
-    return fieldProblems(failure, value).map((problem: FieldProblem, position) => {
+    const problems = fieldProblems(failure, value)
+    // With any other error, the API server would also refuse the new object.
+    const isImmutable =
+      failure.reason === 'Invalid' && problems.every(({ message }) => isImmutableError(message))
+    return problems.map((problem: FieldProblem, position) => {
       const isKindPending =
         problem.message.startsWith('no matches for kind') && definitionIn(values, value)
       const { path, message, typo } = isKindPending
@@ -52,6 +61,7 @@ export async function problemsOf(
         location: { file, document, path: [...itemPath, ...path] },
         ...outcome,
         ...(typo && { typo }),
+        ...(isImmutable && position === 0 && { immutablePath: objectPath }),
       }
     })
   })

@@ -103,11 +103,12 @@ export async function submit(session: Session, options: SubmitOptions): Promise<
       ...(isCancelled ? [canceledMessage(outcomes.length, objects.length)] : []),
       ...(error === undefined ? [] : [{ tone: 'bad', text: error } as const]),
       ...mergeMissingNamespaces(
-        problems.map(({ text, outcome, typo }, index) => ({
+        problems.map(({ text, outcome, typo, immutablePath }, index) => ({
           tone: 'bad',
           text,
           outcome,
           typo,
+          immutablePath: action === 'apply' ? immutablePath : undefined,
           range: ranges[index],
         })),
       ),

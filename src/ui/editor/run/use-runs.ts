@@ -52,9 +52,13 @@ export interface Runs {
   /**
    * Starts an action on the active tab. For a Dockerfile, every action prompts for an image name
    * and builds the image. For a lesson, it runs the bot. A script runs as a controller.
-   * With `follow`, the clock pauses and Explain opens on the action.
+   * With `follow`, the clock pauses and Explain opens on the action. `recreate` is the API path of
+   * an object to delete first.
    */
-  start(action: RunAction, options?: { readonly follow?: boolean }): void
+  start(
+    action: RunAction,
+    options?: { readonly follow?: boolean; readonly recreate?: string },
+  ): void
   format(): void
   openLesson(): void
   confirmDeletion(): void
@@ -186,7 +190,7 @@ export function useRuns(
     })
   }
 
-  const start: Runs['start'] = (action, { follow = false } = {}) => {
+  const start: Runs['start'] = (action, { follow = false, recreate } = {}) => {
     const currentTab = activeTab(tabsStore(page).getState())
     if (!supports(session, KIND_NEEDS[textKind(currentTab)])) return
     const { chart } = currentTab
@@ -216,6 +220,10 @@ export function useRuns(
       const input = { ...plan, tab, name, isFollowed: follow }
       if (action === 'apply')
         await editorLinkOf(session).makeRoom.get()?.(plan.objects.map(({ value }) => value))
+      if (recreate) {
+        const { deleteBeforeApply } = await import('./recreation')
+        if (!(await deleteBeforeApply(session, recreate, { ...plan, signal }))) return
+      }
       if (follow) await followNextInput(session)
       const asksFirst = action === 'delete' && supports(session, 'directWrites')
       await (asksFirst ? previewDelete(input, signal) : send(action, input, signal))
