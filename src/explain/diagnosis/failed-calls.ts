@@ -59,9 +59,8 @@ function callVerdict(
   const isLocal = host === 'localhost' || host === '127.0.0.1'
   const words = isLocal ? [`${port}`, host] : [service?.metadata.name ?? host]
   // An address that no setting names came with the request, unless it is a database's default.
-  const source =
-    mentionOf(context, container, words) ??
-    (call.isDatabase ? context.podSource(pod, [...path, 'env']) : undefined)
+  const mention = mentionOf(context, container, words)
+  const source = mention ?? (call.isDatabase ? context.podSource(pod, [...path, 'env']) : undefined)
   if (!source) return undefined
   if (isLocal) {
     const others = machinery?.openPorts(pod).map((one) => `${one.port}`) ?? []
@@ -78,9 +77,9 @@ function callVerdict(
     // A host on the internet may exist, although the simulator doesn't resolve it.
     const isInternal =
       serviceSuffix.test(host) || objects.get('Namespace', meanings[0]?.namespace ?? '')
-    return error === 'name' && isInternal
-      ? stuck(missingObject(context, 'Service', host), source)
-      : undefined
+    if (error !== 'name' || !isInternal) return undefined
+    if (mention) return stuck(missingObject(context, 'Service', host), source)
+    return stuck({ type: 'noDatabase', container: container.spec.name, host }, source)
   }
   const { clusterIP = 'None', ports = [] } = service.spec
   if (clusterIP === 'None' || ports.some((one) => one.port === port)) return undefined

@@ -21,6 +21,14 @@ export const referenceCauses = {
     ],
     isMendable: true,
   }),
+  /** No setting names `host`, which is the program's default. */
+  noDatabase: row({
+    words: ({ container, host }: { container: string; host: string }) => [
+      'no database',
+      `Container ${container} needs a database. It calls its default, ${host}, and no Service has that name.`,
+    ],
+    isMendable: true,
+  }),
   /** `noun` is `key`, `port` or `listener`. */
   missingPart: row({
     words: (part: { owner: string; noun: string; value: string; others: Names }) => [
