@@ -9,6 +9,8 @@ import type {
   ManifestReply,
   ManifestRequest,
   ManifestResults,
+  WriteRequest,
+  Written,
 } from './manifest-protocol'
 import type { ParsedManifest, TextRange } from './parse-manifest'
 
@@ -53,9 +55,9 @@ export class ManifestClient {
     )
   }
 
-  /** Returns the text with one field set. Undefined if that would change another value too. */
-  setField(text: string, field: FieldRef, value: unknown): Promise<string | undefined> {
-    return this.#send<'setField'>({ type: 'setField', text, field, value })
+  /** Writes a plan into a text. Undefined if an edit would change another value too. */
+  write(request: WriteRequest): Promise<Written | undefined> {
+    return this.#send<'write'>({ type: 'write', request })
   }
 
   /**

@@ -1,4 +1,5 @@
 // The messages between `ManifestClient` and its worker.
+import type { Place, Plan } from '../../../additions/addition'
 import type { Note } from './find-notes'
 import type { FormatResult } from './format-manifest'
 import type { ManifestDocument, ParsedManifest, TextRange } from './parse-manifest'
@@ -8,17 +9,32 @@ export interface FieldRef {
   readonly path: readonly (string | number)[]
 }
 
+export interface WriteRequest {
+  readonly text: string
+  /** Where each of the file's objects is: its YAML document's index, and its path in a List. */
+  readonly locations: readonly FieldRef[]
+  readonly plan: Pick<Plan, 'fields' | 'objects' | 'after'>
+  /** The fields whose ranges the caller needs. */
+  readonly places: readonly Place[]
+}
+
+export interface Written {
+  readonly text: string
+  /** The new and the changed lines of `text`, sorted, without the `---` between documents. */
+  readonly lines: readonly { readonly first: number; readonly last: number }[]
+  /**
+   * For each place: the line on which its key or item begins, and for a scalar the range of its
+   * value, inside any quotes.
+   */
+  readonly places: readonly ({ readonly line: number; readonly value?: TextRange } | undefined)[]
+}
+
 /** A query for the manifest worker. `locate` refers to the text of the latest `parse`. */
 export type ManifestQuery =
   | { readonly type: 'parse' | 'format'; readonly text: string }
   | { readonly type: 'notes'; readonly text: string; readonly hasProvider: boolean }
   | { readonly type: 'locate'; readonly fields: readonly FieldRef[] }
-  | {
-      readonly type: 'setField'
-      readonly text: string
-      readonly field: FieldRef
-      readonly value: unknown
-    }
+  | { readonly type: 'write'; readonly request: WriteRequest }
   | { readonly type: 'yaml'; readonly values: readonly unknown[] }
 
 /** The notes and objects of a manifest, computed while the user types. */
@@ -32,7 +48,7 @@ export interface ManifestResults {
   readonly locate: readonly (TextRange | undefined)[]
   readonly format: FormatResult
   readonly notes: AnnotatedManifest
-  readonly setField: string | undefined
+  readonly write: Written | undefined
   readonly yaml: readonly string[]
 }
 

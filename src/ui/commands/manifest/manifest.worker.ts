@@ -8,8 +8,8 @@ import type {
   ManifestResults,
 } from './manifest-protocol'
 import { type Manifest, parseManifest } from './parse-manifest'
-import { setField } from './set-field'
 import { toYaml } from './to-yaml'
+import { writePlan } from './write-plan'
 
 let manifest: Manifest | undefined
 
@@ -29,8 +29,8 @@ function handleQuery(query: ManifestQuery): ManifestResults[ManifestQuery['type'
         objects: parsed.documents.map(({ value }) => value),
       }
     }
-    case 'setField':
-      return setField(query.text, query.field, query.value)
+    case 'write':
+      return writePlan(query.request)
     case 'yaml':
       return query.values.map(toYaml)
   }

@@ -68,6 +68,8 @@ export interface RepeatedKey {
 
 /** A parsed manifest that can map field paths to positions in its text. */
 export interface Manifest extends ParsedManifest {
+  /** The syntax tree of every YAML document, also of the empty ones and those with errors. */
+  readonly trees: readonly Document.Parsed[]
   repeatedKeys(document: number): readonly RepeatedKey[]
   /** The range of a field, or of the longest prefix of its path that exists. */
   locate(document: number, path: readonly (string | number)[]): TextRange | undefined
@@ -76,6 +78,7 @@ export interface Manifest extends ParsedManifest {
 const rejectedManifest = (message: string): Manifest => ({
   documents: [],
   errors: [{ message }],
+  trees: [],
   repeatedKeys: () => [],
   locate: () => undefined,
 })
@@ -164,6 +167,7 @@ function parseDocuments(text: string, limits: ManifestLimits): Manifest {
   return {
     documents,
     errors,
+    trees: docs,
     repeatedKeys: (document) => repeatedKeysIn(docs[document]?.contents ?? null, lines),
     locate: (document, path) => locate(docs[document], path, lines),
   }

@@ -70,10 +70,15 @@ async function writeAnnotation(session: Session, edit: Edit): Promise<void> {
   if ('error' in result) return notify(page, result.error, 'bad')
   const { value } = result
   const path = annotationPath(workload, key)
-  const { document = 0, path: item = [] } = manifest?.draft.place ?? {}
-  const field = { document, path: [...item, ...path] }
-  const after = manifest && (await client.setField(manifest.file.text, field, value))
-  if (!manifest || after === undefined) {
+  const written =
+    manifest?.draft.place &&
+    (await client.write({
+      text: manifest.file.text,
+      locations: [manifest.draft.place],
+      plan: { fields: [{ object: 0, path, value }], objects: [] },
+      places: [],
+    }))
+  if (!manifest || !written) {
     const isChart =
       node?.release || (node?.presence === 'draft' && activeTab(tabsStore(page).getState()).chart)
     const advice = manifest ? ADVICE.shared : isChart ? ADVICE.chart : ADVICE.other
@@ -83,6 +88,7 @@ async function writeAnnotation(session: Session, edit: Edit): Promise<void> {
     return setDialog(page, { kind: 'annotation', name, advice, text })
   }
   const { path: file, text: before } = manifest.file
+  const after = written.text
   if (!(await replaceText(session, file, [before, after]))) return
   // The editor has taken the place of Details, whose form had the focus.
   if ('values' in edit && !isFocusedByPointer()) focusEditor(page)
