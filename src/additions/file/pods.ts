@@ -1,0 +1,61 @@
+// The workloads that are neither a web app, a database nor a job.
+import { controller, pod } from '../builders'
+import { blank, noted } from '../draft'
+import { endless, nginx, shell } from '../images'
+import { workloadAddition } from './new-workload'
+
+export const worker = workloadAddition(
+  {
+    id: 'worker',
+    label: 'A worker',
+    term: 'Deployment',
+    note: 'Keeps a program without a port running',
+  },
+  (metadata) =>
+    controller('Deployment', metadata, {
+      replicas: noted('How many pods run', blank(1)),
+      podSpec: { containers: [shell('worker', endless('working'))] },
+    }),
+)
+
+export const singlePod = workloadAddition(
+  {
+    id: 'pod',
+    name: 'hello',
+    label: 'A pod',
+    term: 'Pod',
+    note: 'One pod, which nothing replaces',
+  },
+  (metadata) => pod(metadata, { containers: [nginx()] }),
+)
+
+export const daemonSet = workloadAddition(
+  {
+    id: 'daemon-set',
+    name: 'agent',
+    label: 'A pod on every node',
+    term: 'DaemonSet',
+    note: 'Runs one pod on every node',
+  },
+  (metadata) =>
+    controller('DaemonSet', metadata, {
+      podSpec: { containers: [shell('agent', endless('watching'))] },
+    }),
+)
+
+export const statefulSet = workloadAddition(
+  {
+    id: 'stateful-set',
+    name: 'store',
+    label: 'Pods with stable names',
+    term: 'StatefulSet',
+    submenu: 'More',
+    note: 'Runs numbered pods that keep their names',
+  },
+  (metadata) =>
+    controller('StatefulSet', metadata, {
+      serviceName: noted('Its Service, once you add an address', metadata.name),
+      replicas: blank(2),
+      podSpec: { containers: [nginx()] },
+    }),
+)

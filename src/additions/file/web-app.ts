@@ -1,0 +1,47 @@
+import { controller } from '../builders'
+import { blank, type Draft, type Entry, noted, plain, unknown } from '../draft'
+import { listening, nginx } from '../images'
+import type { Survey } from '../survey'
+import { workloadMetadata } from './new-workload'
+
+export const wordpressWarning =
+  'WordPress needs a database. Add MySQL, and then a connection to it.'
+
+export function webApps(survey: Survey): readonly Entry[] {
+  const draft = (base: string, container: object): Draft => {
+    const metadata = workloadMetadata(survey, base)
+    const replicas = noted('How many pods run', blank(1))
+    const podSpec = { containers: [container] }
+    const deployment = controller('Deployment', metadata, { replicas, podSpec })
+    return {
+      objects: [noted('Keeps your web app running', deployment)],
+      summary: `the web app ${plain(metadata.name)}`,
+    }
+  }
+  const common = { term: 'Deployment', kinds: ['Deployment'], submenu: 'A web app' }
+  return [
+    { ...common, id: 'web-app', label: 'nginx', draft: () => draft('web', nginx()) },
+    {
+      ...common,
+      id: 'wordpress',
+      label: 'WordPress',
+      draft() {
+        const image = noted('WordPress needs a connection to MySQL', 'wordpress:6.8')
+        const container = { name: 'wordpress', image, ports: listening(80) }
+        return { ...draft('wordpress', container), warnings: [wordpressWarning] }
+      },
+    },
+    {
+      ...common,
+      id: 'own-image',
+      label: 'Your own image',
+      disabled: !survey.app.hasRemedies && "Your own image can't run here",
+      draft: () =>
+        draft('my-app', {
+          name: 'app',
+          image: noted('Type the name of your image', unknown('your-name/your-image:1.0')),
+          ports: listening(unknown(8080), 'Type the port on which your code listens'),
+        }),
+    },
+  ]
+}

@@ -1,0 +1,40 @@
+import { object } from '../builders'
+import { blank, type Entry, noted } from '../draft'
+import type { Survey } from '../survey'
+import type { Workload } from '../workload'
+import { editWorkload } from './edit-workload'
+
+const apiGroup = 'rbac.authorization.k8s.io'
+const kinds = ['ServiceAccount', 'Role', 'RoleBinding']
+
+export function permissions(survey: Survey, workload: Workload): Entry {
+  const { name, namespace, spec, specPath } = workload
+  const account = spec.serviceAccountName || spec.serviceAccount || 'default'
+  return {
+    id: 'permissions',
+    label: 'Permissions',
+    term: 'Role',
+    kinds,
+    submenu: 'More',
+    disabled: account !== 'default' && `It has the ServiceAccount ${account}`,
+    draft() {
+      const user = survey.metadata(name, ['ServiceAccount'], namespace)
+      const role = survey.metadata(`${name}-reader`, ['Role', 'RoleBinding'], namespace)
+      const rules = [{ apiGroups: [''], resources: [blank('pods')], verbs: ['get', 'list'] }]
+      const binding = object(`${apiGroup}/v1`, 'RoleBinding', role, {
+        subjects: [{ kind: 'ServiceAccount', ...user }],
+        roleRef: { apiGroup, kind: 'Role', name: role.name },
+      })
+      const value = noted('The pod calls the API as this account', user.name)
+      return editWorkload(survey, workload, {
+        noun: 'permissions',
+        edits: [{ path: [...specPath, 'serviceAccountName'], value }],
+        needed: [
+          noted('An account for the pods', object('v1', 'ServiceAccount', user)),
+          noted('Lists what is allowed', object(`${apiGroup}/v1`, 'Role', role, { rules })),
+          noted('Gives the Role to the account', binding),
+        ],
+      })
+    },
+  }
+}
