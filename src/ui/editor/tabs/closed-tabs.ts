@@ -19,9 +19,15 @@ export interface ClosedTab {
 
 interface Unstored {
   readonly tab: Tab
-  /** The key of the stored item whose place it takes. */
-  readonly replaced: string | undefined
+  /** The stored item whose place it takes, with the text that the item had then. */
+  readonly replaced: { readonly key: string; readonly text: string | undefined } | undefined
 }
+
+const textAt = (home: Page, key: string) => parseStoredTab(readItem(home, key))[0]?.text
+
+/** Undefined if there is no such item, or another window has written it since. */
+const replacedKeyOf = (home: Page, { replaced }: Unstored): string | undefined =>
+  replaced && textAt(home, replaced.key) === replaced.text ? replaced.key : undefined
 
 /** The closed tabs that storage has refused, by key. The store notifies of every change of the list. */
 export const unstoredClosedStore = homeStore<{ readonly unstored: ReadonlyMap<string, Unstored> }>(
@@ -42,8 +48,9 @@ function setUnstored(page: Page, key: string, entry: Unstored | undefined): void
 }
 
 function storeClosed(home: Page, key: string, entry: Unstored): void {
-  const isStored = writeItem(home, key, entry.tab, entry.replaced)
-  if (isStored && entry.replaced) removeItem(home, entry.replaced)
+  const replaced = replacedKeyOf(home, entry)
+  const isStored = writeItem(home, key, entry.tab, replaced)
+  if (isStored && replaced) removeItem(home, replaced)
   setUnstored(home, key, isStored ? undefined : entry)
 }
 
@@ -71,7 +78,8 @@ export function keepClosed({ home }: Page, tab: Tab, replaced?: string): string 
   const { unstored } = unstoredClosedStore(home).getState()
   const pending = unstored.get(replaced ?? '')
   if (pending) setUnstored(home, replaced!, undefined)
-  storeClosed(home, key, { tab, replaced: pending ? pending.replaced : replaced })
+  const item = replaced ? { key: replaced, text: textAt(home, replaced) } : undefined
+  storeClosed(home, key, { tab, replaced: pending ? pending.replaced : item })
   if (unstoredClosedStore(home).getState().unstored.has(key)) return key
   let [count, length] = [1, tab.text.length]
   for (const other of earlier.filter((one) => one.key !== replaced)) {
@@ -84,7 +92,8 @@ export function keepClosed({ home }: Page, tab: Tab, replaced?: string): string 
 }
 
 export function deleteClosed({ home }: Page, key: string): void {
-  const replaced = unstoredClosedStore(home).getState().unstored.get(key)?.replaced
+  const pending = unstoredClosedStore(home).getState().unstored.get(key)
+  const replaced = pending && replacedKeyOf(home, pending)
   for (const stored of replaced ? [key, replaced] : [key]) removeItem(home, stored)
   setUnstored(home, key, undefined)
 }
