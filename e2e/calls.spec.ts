@@ -18,7 +18,7 @@ spec:
 `
 const manifest = ['shop', 'stock', 'mail', 'search'].map(service).join('')
 const withCalls = (calls: string) =>
-  manifest.replace('# of shop', `$&\n      annotations:\n        kubarium.io/calls: "${calls}"`)
+  manifest.replace(/# of shop\n.*/, `$&\n      annotations:\n        kubarium.io/calls: ${calls}`)
 
 test.use({ viewport: { width: 1600, height: 900 } })
 

@@ -13,7 +13,7 @@ metadata: {name: web}
 spec:
   selector: {matchLabels: {app: web}}
   template:
-    metadata: {${annotation}labels: {app: web}}
+    metadata: {labels: {app: web}${annotation}}
     spec:
       containers:
         - name: web
@@ -75,7 +75,7 @@ it("explains a call, and edits it in another of an app's files", async () => {
   await page.shows(() => expect(page.text('call-details')).toContain('Show in editor'))
   expect(page.text('call-details')).toMatch(/Guessed, required.*DB_URL=postgres:\/\/shop:\*\*\*@db/)
   await page.click(page.role('button', 'Make optional'))
-  const calls = 'annotations: {kubarium.io/calls: "db:5432 optional, pay.example.com:443"}, '
+  const calls = ', annotations: {kubarium.io/calls: "db:5432 optional, pay.example.com:443"}'
   await page.shows(() => expect(findTab(page.owner, 'shop/web.yaml')?.text).toBe(web(calls)))
   await page.shows(() =>
     expect(page.text('call-details')).toContain('Apply makes this call optional'),
@@ -85,7 +85,7 @@ it("explains a call, and edits it in another of an app's files", async () => {
 
   await addCall()
   expect(findTab(page.owner, 'shop/others.yaml')?.text).toContain(
-    '      template:\n        metadata:\n          annotations:\n            kubarium.io/calls: "db:5432"\n',
+    '      template:\n        metadata:\n          annotations:\n            kubarium.io/calls: db:5432\n',
   )
 
   await page.write('')

@@ -57,7 +57,7 @@ describe('a field', () => {
     ['c:\n  - args: |+\n      x\n\n«    a: 1\n»d: 1', 'c.0.a', 1],
     ['c:\n  - a: 1\n«  - b: 2\n    c: 3\n»d: 1', 'c.1', { b: 2, c: 3 }],
     ['a:\n    b:\n    -   c: 1«\n    d:\n    -   e:\n            f: 1»', 'a.d', [{ e: { f: 1 } }]],
-    ['a:\n  b: 1«\n  c: |\n    d\n»', 'a.c', 'd\n'],
+    ['a:\n  b: 1«\n  c: |\n    d»', 'a.c', 'd\n'],
     ['labels: &l {a: b}\nc: *l\n«d: 1\n»', 'd', 1],
   ])('is added to the block %j', (marked, path, value) => expectWritten(marked, set(path, value)))
 
@@ -167,6 +167,10 @@ describe('a new document', () => {
     ['a:\n    b: 1\n«---\nmetadata:\n    name: x\n»', 0],
     ['{\n "a": 1\n}\n«---\n{\n "metadata": {\n  "name": "x"\n }\n}\n»', 0],
   ])('is placed in %j', (marked, after) => expectWritten(marked, { objects, after }))
+
+  it('is refused in a file that is too large to be parsed', () => {
+    expect(write('---\na: 1\n'.repeat(501), { objects })).toBeUndefined()
+  })
 
   it('has its lines and places reported, with those of the fields', () => {
     const fields = [

@@ -24,7 +24,9 @@ import { endOf, isBlockScalar, nextLine, startOf, textBefore } from './write/spl
 export function writePlan(request: WriteRequest): Written | undefined {
   const { locations, plan } = request
   const { bom, text, missingBreak } = wholeLines(request.text)
-  const { header, documents } = sectionsOf(text)
+  const file = sectionsOf(text)
+  if (!file) return undefined
+  const { header, documents } = file
   const roots = documents.map(({ tree }) => tree?.contents)
   const styleAt = (document: number) => styleOf(text, [roots[document], ...roots])
   for (const { object, path, value } of plan.fields) {
@@ -53,11 +55,8 @@ export function writePlan(request: WriteRequest): Written | undefined {
     return section && locate(sections, section, [...(location?.path ?? []), ...path])
   })
   const joined = bom + sections.map(textOf).join('')
-  // A new block scalar at the end needs its line break.
-  const last = sections.at(-1)
-  const keepsBreak = !missingBreak || (last?.written.at(-1) && endsWithBlockScalar(last.value))
   return {
-    text: keepsBreak ? joined : joined.replace(/\r?\n$/, ''),
+    text: missingBreak ? joined.replace(/\r?\n$/, '') : joined,
     lines: runsOf(sections.flatMap(({ written }) => written)),
     places,
   }
@@ -69,11 +68,6 @@ function wholeLines(original: string): { bom: string; text: string; missingBreak
   const text = original.slice(bom.length)
   const missingBreak = text.trim() !== '' && !text.endsWith('\n')
   return { bom, text: missingBreak ? text + lineBreakOf(text) : text, missingBreak }
-}
-
-function endsWithBlockScalar(value: unknown): boolean {
-  if (typeof value === 'string') return value.endsWith('\n')
-  return typeof value === 'object' && endsWithBlockScalar(Object.values(value ?? {}).at(-1))
 }
 
 /** Returns new documents with the `---` that they need between those above and below them. */

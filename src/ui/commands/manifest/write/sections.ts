@@ -20,9 +20,13 @@ export interface Section {
 /** A line above `---` that belongs to the next document. `#  a: b` is a field of the previous one. */
 const HEADING = /^(\s*$|#(?! {2})|%)/
 
-/** Returns what stands above the first `---`, and a section for each YAML document. */
-export function sectionsOf(text: string): { header: Section; documents: Section[] } {
-  const { trees, documents } = parseManifest(text)
+/**
+ * Returns what stands above the first document's `---`, and a section for each YAML document.
+ * Undefined if the text exceeds a manifest's limits.
+ */
+export function sectionsOf(text: string): { header: Section; documents: Section[] } | undefined {
+  const { trees, documents, errors } = parseManifest(text)
+  if (trees.length === 0 && errors.length > 0) return undefined
   const values = new Map(documents.map(({ index, value }) => [index, value]))
   const starts = trees.map((tree, index) => {
     const [start] = tree.range
@@ -72,14 +76,11 @@ export function verified(
 /** Undefined unless the section's document has `value` after the splice. */
 export function spliced(section: Section, splice: Splice, value: unknown): Section | undefined {
   const { source, start, end } = section
-  const from = Math.max(start, splice.start)
-  const above = source.slice(start, from)
-  const below = source.slice(Math.max(from, splice.end), end)
-  const text = above + splice.text + below
+  const text = source.slice(start, splice.start) + splice.text + source.slice(splice.end, end)
   const [before, after] = [linesOf(textOf(section)), linesOf(text)]
-  // The lines that are as they were keep their state. Those above the splice are counted first.
+  // Lines that are as they were keep their state. A new line may equal the old one below it.
   const most = Math.min(before.length, after.length)
-  const topMax = Math.min(most, linesOf(above + source.slice(from, splice.end)).length)
+  const topMax = Math.min(most, linesOf(source.slice(start, splice.end)).length)
   let [top, bottom] = [0, 0]
   while (top < topMax && before[top] === after[top]) top += 1
   while (top + bottom < most && before.at(-1 - bottom) === after.at(-1 - bottom)) bottom += 1
