@@ -1,4 +1,9 @@
 // What each change does to a workload's manifest, or to its live object.
+import type { FieldEdit } from '../../additions/addition'
+import { budget, claim, portCheck } from '../../additions/builders'
+import { append, plain } from '../../additions/draft'
+import { workloadOf } from '../../additions/workload'
+import { mountDisk } from '../../additions/workload/disk'
 import type { Deployment } from '../../api/generated/apps-v1'
 import type { Container, PodSpec } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
@@ -7,12 +12,6 @@ import { formatList } from '../../lab/explanations/words'
 import { groupBy } from '../../std/group-by'
 import { withField } from '../../std/plain-object'
 import type { Change, Manifest, TestedWorkload } from '../report'
-
-export interface FieldEdit {
-  /** May end with the length of a list, to add an item. */
-  readonly path: readonly (string | number)[]
-  readonly value: unknown
-}
 
 export interface Edits {
   readonly fields: readonly FieldEdit[]
@@ -87,11 +86,11 @@ export function editsOf({ kind, value }: Change, object: KubeObject): Edits {
         ...(object.kind === 'Deployment' && { matchLabelKeys: ['pod-template-hash'] }),
       }
       const path = [...podPath, 'topologySpreadConstraints']
-      return { fields: [append(path, pod.topologySpreadConstraints, constraint)] }
+      return { fields: append(path, pod.topologySpreadConstraints, constraint) }
     }
     case 'probe':
       return set([...inContainer(containerAt(pod, value)), 'readinessProbe'], {
-        tcpSocket: { port: value },
+        ...portCheck(value),
         periodSeconds: 2,
       })
     case 'pre-stop':
@@ -99,37 +98,17 @@ export function editsOf({ kind, value }: Change, object: KubeObject): Edits {
     case 'toleration': {
       const key = 'node.kubernetes.io/unreachable'
       const toleration = { key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds }
-      return { fields: [append([...podPath, 'tolerations'], pod.tolerations, toleration)] }
+      return { fields: append([...podPath, 'tolerations'], pod.tolerations, toleration) }
     }
-    case 'budget': {
-      const spec = { maxUnavailable: 1, selector }
-      const budget = {
-        apiVersion: 'policy/v1',
-        kind: 'PodDisruptionBudget',
-        metadata: metadata(name),
-        spec,
-      }
-      return { fields: [], objects: [budget] }
-    }
+    case 'budget':
+      return { fields: [], objects: [plain(budget(metadata(name), selector))] }
     case 'volume': {
-      const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } }
-      const claim = {
-        apiVersion: 'v1',
-        kind: 'PersistentVolumeClaim',
-        metadata: metadata(`${name}-data`),
-        spec,
-      }
-      return { fields: volumeEdits(pod, claim.metadata.name, inContainer), objects: [claim] }
+      const added = metadata(`${name}-data`)
+      const workload = dataDirectoryOf(pod) && workloadOf(object)
+      const fields = workload ? mountDisk(workload, added.name).edits : []
+      return plain({ fields, objects: [claim(added)] })
     }
   }
-}
-
-function append(
-  path: FieldEdit['path'],
-  list: readonly unknown[] | undefined,
-  item: unknown,
-): FieldEdit {
-  return list ? { path: [...path, list.length], value: item } : { path, value: [item] }
 }
 
 function preStopEdits(pod: PodSpec, container: FieldEdit['path']): readonly FieldEdit[] {
@@ -138,30 +117,6 @@ function preStopEdits(pod: PodSpec, container: FieldEdit['path']): readonly Fiel
   const sleep = { path: [...container, 'lifecycle', 'preStop'], value }
   const path = [...podPath, 'terminationGracePeriodSeconds']
   return grace < graceSecondsDefault ? [sleep, { path, value: grace + preStopSeconds }] : [sleep]
-}
-
-/** The `subPath` hides the disk's `lost+found`, which some databases refuse. */
-function volumeEdits(
-  pod: PodSpec,
-  claimName: string,
-  inContainer: (container: Container) => FieldEdit['path'],
-): readonly FieldEdit[] {
-  const directory = dataDirectoryOf(pod)
-  if (!directory) return []
-  const { container, path, volume: old } = directory
-  const mounts = [...inContainer(container), 'volumeMounts']
-  const volume = { name: old?.name ?? claimName, persistentVolumeClaim: { claimName } }
-  if (old) {
-    const index = container.volumeMounts?.findIndex(({ name }) => name === old.name) ?? 0
-    return [
-      { path: [...mounts, index, 'subPath'], value: 'data' },
-      { path: [...podPath, 'volumes', pod.volumes?.indexOf(old) ?? 0], value: volume },
-    ]
-  }
-  return [
-    append(mounts, container.volumeMounts, { name: claimName, mountPath: path, subPath: 'data' }),
-    append([...podPath, 'volumes'], pod.volumes, volume),
-  ]
 }
 
 function changeText({ kind, value }: Change): string {
