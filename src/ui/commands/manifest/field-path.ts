@@ -59,9 +59,15 @@ export function fieldProblems(status: Partial<Status>, object?: object): readonl
   return [typeProblem(message, object) ?? { path: [], message }]
 }
 
+const IMMUTABLE_ERRORS = [
+  /is immutable|may not change|updates to .* are forbidden/,
+  /may not add or remove containers|existing toleration can not be modified/,
+  /cannot change roleRef|can not be less than status\.capacity/,
+]
+
 /** Whether an error of the API server says that a field of an existing object can't be changed. */
 export const isImmutableError = (message: string): boolean =>
-  /is immutable|may not change|cannot change roleRef|updates to .* are forbidden/.test(message)
+  IMMUTABLE_ERRORS.some((form) => form.test(message))
 
 const MISMATCH = /cannot unmarshal (\w+)(?: (\S+))? into Go struct field \w+\.([\w.[\]]+) of type/
 

@@ -75,7 +75,7 @@ ${pod('reader', 'volumes: [{name: v, persistentVolumeClaim: {claimName: rows}}]'
 it('creates a pod again, but not in an exercise', async () => {
   await page.apply(pod('single'))
   await page.untilReady('single', 1)
-  await applyRefused(pod('single', 'hostname: other'))
+  await applyRefused(pod('single', 'initContainers: [{name: setup, image: busybox}]'))
   await page.shows(() => expect(buttons()).toHaveLength(1))
   setExercise(page.owner, 0)
   await page.wait()
@@ -84,7 +84,7 @@ it('creates a pod again, but not in an exercise', async () => {
   await page.wait()
   await page.click(buttons()[0]!)
   await untilCreated('single')
-  expect(livePod('single')?.spec.hostname).toBe('other')
+  expect(livePod('single')?.spec.initContainers).toHaveLength(1)
 })
 
 it('is offered only if the new object has no other error', async () => {
