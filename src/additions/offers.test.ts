@@ -176,6 +176,36 @@ describe('an addition is disabled', () => {
   })
 })
 
+describe('a manifest that someone else wrote', () => {
+  const edited = (app: App, path: string, value: unknown): App => {
+    const steps = path.split('.').map((step) => (/^\d+$/.test(step) ? Number(step) : step))
+    return { ...app, file: withField(app.file, steps, value) as KubeObject[] }
+  }
+  const twins = edited(appAfter('web-app, pod'), '1.metadata.labels.app', 'web')
+  const shared = 'Its labels also select the Pod hello'
+
+  it.each(['autoscaler', 'budget', 'network-policy'])("gets no %s for another's pods", (id) => {
+    expect(offerOf(twins, `${id} Deployment/web`).disabled).toBe(shared)
+  })
+
+  it("gets a warning with a Service for another's pods", () => {
+    expect(offerOf(twins, 'service Deployment/web').plan().warning).toContain(shared)
+  })
+
+  it.each([
+    [['sleep', 'infinity'], 80],
+    [['/bin/sh', '-c', 'while true; do sleep 3600; done'], 80],
+    [['sh', '-c', 'sleep 5; exec server'], 8080],
+  ])('with a first container that runs %j gets a probe of port %i', (command, port) => {
+    const app = edited(appAfter('pod'), '0.spec.containers', [
+      { name: 'tools', image: 'acme/tools', command, ports: [{ containerPort: 8080 }] },
+      { name: 'site', image: 'acme/site', ports: [{ containerPort: 80 }] },
+    ])
+    const { fields } = offerOf(app, 'readiness Pod/hello').plan()
+    expect(fields).toMatchObject([{ value: { tcpSocket: { port } } }])
+  })
+})
+
 describe('an addition warns only if its target runs', () => {
   it.each([
     ['postgres', 'disk Deployment/postgres', /data that postgres has now will be lost/],

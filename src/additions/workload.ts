@@ -68,9 +68,15 @@ export function workloadOf(object: KubeObject, index?: number): Workload | undef
   }
 }
 
-const declaredPort = ({ ports = [] }: Container): number | undefined =>
-  ports.find(({ containerPort, protocol = 'TCP' }) => containerPort && protocol === 'TCP')
+const idleCommand =
+  /^(\S*sh -c )?(while (true|:); do )?(sleep [\w.]+|tail -f \/dev\/null)(; ?done;?)?$/
+
+/** Undefined also if the container only sleeps, because then nothing listens on its ports. */
+function declaredPort({ ports = [], command = [], args = [] }: Container): number | undefined {
+  if (idleCommand.test([command, args].flat().join(' ').trim())) return undefined
+  return ports.find(({ containerPort, protocol = 'TCP' }) => containerPort && protocol === 'TCP')
     ?.containerPort
+}
 
 /** Returns its pods' spec, with the volumes that a StatefulSet's claim templates become. */
 export function withClaimTemplates({ object, spec }: Workload): PodSpec {

@@ -4,7 +4,7 @@ import { service } from '../builders'
 import { type Entry, noted, plain, unknown } from '../draft'
 import type { Survey } from '../survey'
 import type { Workload } from '../workload'
-import { editWorkload, labelPods, needsDatabase } from './edit-workload'
+import { editWorkload, labelPods, needsDatabase, sharedLabels } from './edit-workload'
 
 /** The ports of web frameworks, which a Service offers as port 80. */
 const webPorts = [3000, 5000, 8000, 8080]
@@ -60,7 +60,11 @@ export const address = (survey: Survey, workload: Workload): Entry => ({
   draft() {
     const { selector, edits } = labelPods(survey, workload)
     const following = [newService(survey, workload, { selector }).object]
-    const warnings = [needsDatabase(survey, workload)]
+    const shared = sharedLabels(survey, workload)
+    const warnings = [
+      needsDatabase(survey, workload),
+      shared && `${shared}, which gets requests too.`,
+    ]
     return editWorkload(survey, workload, { noun: 'an address', edits, following, warnings })
   },
 })

@@ -4,7 +4,7 @@ import { object } from '../builders'
 import { blank, type Entry, noted } from '../draft'
 import type { Survey } from '../survey'
 import { hasReplicas, type Workload } from '../workload'
-import { editWorkload } from './edit-workload'
+import { editWorkload, sharedLabels } from './edit-workload'
 import { fillResources } from './resources'
 
 function refusalOf(survey: Survey, workload: Workload): string | false {
@@ -18,7 +18,9 @@ function refusalOf(survey: Survey, workload: Workload): string | false {
       .find<PersistentVolumeClaim>('PersistentVolumeClaim', name, namespace)
       ?.spec?.accessModes?.some((mode) => mode.endsWith('Many'))
   const claims = (spec.volumes ?? []).flatMap((one) => one.persistentVolumeClaim?.claimName ?? [])
-  return claims.some(isExclusive) && "More pods can't share its disk"
+  return claims.some(isExclusive)
+    ? "More pods can't share its disk"
+    : sharedLabels(survey, workload)
 }
 
 export const autoscaler = (survey: Survey, workload: Workload): Entry => ({

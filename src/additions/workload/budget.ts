@@ -4,7 +4,7 @@ import { budget } from '../builders'
 import { type Entry, noted } from '../draft'
 import type { Survey } from '../survey'
 import { hasReplicas, type Workload } from '../workload'
-import { editWorkload } from './edit-workload'
+import { editWorkload, sharedLabels } from './edit-workload'
 
 export function disruptionBudget(survey: Survey, workload: Workload): Entry {
   const { kind, name, namespace, labels, selector } = workload
@@ -19,7 +19,9 @@ export function disruptionBudget(survey: Survey, workload: Workload): Entry {
     submenu: 'More',
     disabled: existing
       ? `It has the budget ${existing.metadata.name}`
-      : !hasReplicas(workload) && `A ${kind} has no replicas`,
+      : hasReplicas(workload)
+        ? sharedLabels(survey, workload)
+        : `A ${kind} has no replicas`,
     draft() {
       const metadata = survey.metadata(name, ['PodDisruptionBudget'], namespace)
       const added = budget(metadata, { matchLabels: selector })

@@ -1,4 +1,5 @@
 // What all additions to a workload share: where their objects go, and what Apply will do to its pods.
+import { selectorMatches } from '../../api/machinery/selectors'
 import { dataDirectoryOf } from '../../lab/calls/data-directory'
 import { variablesOf } from '../../lab/calls/settings'
 import type { FieldEdit } from '../addition'
@@ -22,6 +23,19 @@ export interface WorkloadDraft extends Pick<Draft, 'warnings'> {
 export function needsDatabase(survey: Survey, workload: Workload): string | false {
   if (repositoryOf(workload.main) !== 'wordpress') return false
   return !variablesOf(survey.callerOf(workload)).has('WORDPRESS_DB_HOST') && wordpressWarning
+}
+
+/** Returns the reason why no object can select only this workload's pods. False if one can. */
+export function sharedLabels(survey: Survey, workload: Workload): string | false {
+  const { kind, name, namespace, selector } = workload
+  const other = survey.workloads.find(
+    (one) =>
+      one.namespace === namespace &&
+      (one.kind !== kind || one.name !== name) &&
+      selectorMatches({ matchLabels: selector }, one.labels),
+  )
+  if (!other || Object.keys(selector).length === 0) return false
+  return `Its labels also select the ${other.kind} ${other.name}`
 }
 
 function restartWarnings(survey: Survey, workload: Workload, edits: readonly FieldEdit[]) {

@@ -3,9 +3,9 @@ import { type Entry, noted } from '../draft'
 import { ingressController, peerItem, policiesOf } from '../policies'
 import type { Survey } from '../survey'
 import type { Workload } from '../workload'
-import { editWorkload, labelPods } from './edit-workload'
+import { editWorkload, labelPods, sharedLabels } from './edit-workload'
 
-function refusalOf(survey: Survey, workload: Workload): string | undefined {
+function refusalOf(survey: Survey, workload: Workload): string | false {
   const existing = policiesOf(survey, workload).find(({ spec }) => spec?.podSelector?.matchLabels)
   if (existing) return `It has the policy ${existing.metadata.name}`
   const open = survey
@@ -15,7 +15,9 @@ function refusalOf(survey: Survey, workload: Workload): string | undefined {
         /NodePort|LoadBalancer/.test(one.spec?.type ?? '') ||
         survey.referrers('HTTPRoute', one).length > 0,
     )
-  return open && `It would block the visitors of ${open.metadata.name}`
+  return open
+    ? `It would block the visitors of ${open.metadata.name}`
+    : sharedLabels(survey, workload)
 }
 
 /** Admits those that call it today, or else its namespace. */
