@@ -15,8 +15,8 @@ export type ActionDialog =
   /** `from` and `to` are the IDs of the workload and of the suggested Service in the app's graph. */
   | { readonly kind: 'add-call'; readonly from: string; readonly to: string | undefined }
   | {
-      readonly kind: 'annotation'
-      readonly name: string
+      readonly kind: 'lines-to-copy'
+      readonly title: string
       readonly advice: string
       readonly text: string
     }

@@ -54,9 +54,9 @@ export function AddCallDialog({ from, to }: Extract<ActionDialog, { kind: 'add-c
 }
 
 /** Shows the annotation for a workload whose manifest the page can't edit. */
-export function AnnotationDialog(dialog: Extract<ActionDialog, { kind: 'annotation' }>) {
+export function LinesToCopyDialog(dialog: Extract<ActionDialog, { kind: 'lines-to-copy' }>) {
   return (
-    <PromptDialog title={`Annotate ${dialog.name}`} submitLabel="Close">
+    <PromptDialog title={dialog.title} submitLabel="Close">
       <p className="text-sm text-muted">{dialog.advice}</p>
       <pre className="my-3 rounded-lg bg-stage p-2.5 font-mono text-xs whitespace-pre-wrap wrap-anywhere">
         {dialog.text}

@@ -13,7 +13,7 @@ import { scaleTo } from '../workloads/scale'
 import { replicasOf, type Workload } from '../workloads/workload'
 import { AutoscaleDialog } from './autoscale-dialog'
 import { BuildImageDialog } from './build-image-dialog'
-import { AddCallDialog, AnnotationDialog } from './call-dialogs'
+import { AddCallDialog, LinesToCopyDialog } from './call-dialogs'
 import { DescribeImageDialog } from './describe-image-dialog'
 import { ExpandDialog } from './expand-dialog'
 import { PromptDialog } from './prompt-dialog'
@@ -44,8 +44,8 @@ export function ActionDialogs({ onReset }: { onReset(): void }) {
       return <ExpandDialog claim={dialog.claim} />
     case 'add-call':
       return <AddCallDialog {...dialog} />
-    case 'annotation':
-      return <AnnotationDialog {...dialog} />
+    case 'lines-to-copy':
+      return <LinesToCopyDialog {...dialog} />
     case 'add-worker':
       return <AddWorkerDialog />
     case 'split':

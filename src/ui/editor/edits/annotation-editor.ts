@@ -84,8 +84,8 @@ async function writeAnnotation(session: Session, edit: Edit): Promise<void> {
     const advice = manifest ? ADVICE.shared : isChart ? ADVICE.chart : ADVICE.other
     const keys = path.map((step, depth) => `${'  '.repeat(depth)}${step}:`)
     const text = `${keys.join('\n')} ${JSON.stringify(value)}\n`
-    const { name } = workload.metadata
-    return setDialog(page, { kind: 'annotation', name, advice, text })
+    const title = `Annotate ${workload.metadata.name}`
+    return setDialog(page, { kind: 'lines-to-copy', title, advice, text })
   }
   const { path: file, text: before } = manifest.file
   const after = written.text
