@@ -40,7 +40,7 @@ function machineNameSizes(page: Page): Promise<readonly number[]> {
     )
 }
 
-test('a first visit shows at most 20 controls, and on a phone it shows the cluster', async ({
+test('a first visit shows at most 21 controls, and on a phone it shows the cluster', async ({
   page,
 }) => {
   const playground = new Playground(page)
@@ -54,7 +54,7 @@ test('a first visit shows at most 20 controls, and on a phone it shows the clust
   await expect(playground.clock).toHaveAttribute('data-speed', 'auto')
   const names = await controlNames(page)
   expect(names).toContain('Terminal')
-  expect(names.length, names.join(', ')).toBeLessThanOrEqual(20)
+  expect(names.length, names.join(', ')).toBeLessThanOrEqual(21)
 
   await page.setViewportSize({ width: 390, height: 844 })
   await page.reload()

@@ -48,6 +48,8 @@
  * | `opening`, `candidate` | the dialog while files open; in it, one way to apply them: `data-path` |
  * | `chart-files`, `left-out`, `app-target` | the heading of the file tree, that of the files that weren't opened, and the line that says what `apply` acts on in an app |
  * | `apply`, `apply-menu`, `manifest-quote` (in Details), `build-image`, `test-lesson`, `open-as-lesson`, `examples`, `cancel` | buttons of the manifest; `editor` also has `data-mode`: `full`, `plain` (without Monaco) |
+ * | `add`, `empty-tab` | the button Add, and an empty tab's buttons. Each addition there, in a menu or in the palette has `data-add`, and in the palette `data-target` |
+ * | `closed-tabs`, `closed-tab` | the list of closed tabs, and a row with `data-name` |
  * | `correction` | the button for a "Did you mean …?" |
  * | `tabs`, `tab`, `follow-tab`, `inspector-tab`, `connection-tab`, `new-tab`, `tab-menu` | the side panel's tabs, and the editor's menu; each `tab` has `data-name`, the active tab is `aria-selected` |
  * | `line-note`, `file-note` | a note beside a line (`data-line`, `data-state`, `data-type`), or in an app's tree |

@@ -7,7 +7,7 @@ import { workloadAddition } from './new-workload'
 export const worker = workloadAddition(
   {
     id: 'worker',
-    label: 'A worker',
+    label: 'A background worker',
     term: 'Deployment',
     note: 'Keeps a program without a port running',
   },

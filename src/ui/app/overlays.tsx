@@ -17,6 +17,7 @@ import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { usePage, useSession } from '../session/owners/contexts'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { dialogStore, uiStore } from '../session/view/ui-state'
+import { addMenuStore } from '../session/work/add-menu'
 import { TransferDialogs } from '../transfer/transfer-dialogs'
 import { allActions } from './actions'
 import { captureInput } from './input/capture-input'
@@ -29,6 +30,7 @@ const Palette = lazyComponent(() => import('../palette/palette'))
 const Gallery = lazyComponent(() => import('../editor/examples/gallery'))
 const OpenUrlDialog = lazyComponent(() => import('../editor/files/open-url-dialog'))
 const ClosedTabsDialog = lazyComponent(() => import('../editor/tabs/closed-tabs-dialog'))
+const AddMenu = lazyComponent(() => import('../editor/add/add-menu'))
 const OpeningDialog = lazyComponent(() => import('../editor/app/opening-dialog'))
 const WhatIfDialog = lazyComponent(() => import('../what-if/what-if-dialog'))
 const DownloadDialog = lazyComponent(() => import('../commands/dialogs/download-dialog'))
@@ -41,6 +43,7 @@ export default function Overlays() {
   const palette = paletteStore.use((state) => state.open)
   const downloadPrompt = downloadPromptsStore.use((state) => state.prompts[0])
   const opening = openingStore.use((state) => state.opening)
+  const addRequest = addMenuStore.use((state) => state.request)
   const session = useSession()
   const isExam = lessonTabStore.use((state) => state.examView === 'screen')
   // Keyboard shortcuts are bound here, so that their actions' code loads after the first paint.
@@ -53,10 +56,12 @@ export default function Overlays() {
   useEffect(() => (supports(session, 'terminal') ? watchCharts(session) : undefined), [session])
   useOpenLinks()
   const actions = useCallback(() => allActions(session), [session])
-  const moreActions = useCallback(
-    async () => supported(session, await exampleActions(session)),
-    [session],
-  )
+  const moreActions = useCallback(async () => {
+    const additions = import('../editor/add/palette-actions').then((m) =>
+      m.additionActions(session),
+    )
+    return supported(session, [...(await exampleActions(session)), ...(await additions)])
+  }, [session])
   return (
     <>
       {supports(session, 'runs') && <RunOverlays />}
@@ -71,6 +76,7 @@ export default function Overlays() {
       <TransferDialogs />
       <Suspense>{dialog === 'examples' && <Gallery />}</Suspense>
       <Suspense>{dialog === 'open-url' && <OpenUrlDialog />}</Suspense>
+      <Suspense>{addRequest && <AddMenu request={addRequest} />}</Suspense>
       <Suspense>{dialog === 'closed-tabs' && <ClosedTabsDialog />}</Suspense>
       <Suspense>{dialog === 'what-if' && <WhatIfDialog />}</Suspense>
       <Suspense>{opening && !downloadPrompt && <OpeningDialog {...opening} />}</Suspense>

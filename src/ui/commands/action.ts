@@ -11,6 +11,8 @@ export interface UiAction extends NeedsCapability {
   readonly keys?: string
   /** The reason why the action is unavailable. Undefined if it is enabled. */
   readonly disabled?: string
+  /** Set for an entry of Add. `term` is Kubernetes' word for it, and `target` an object's name. */
+  readonly addition?: { readonly id: string; readonly term: string; readonly target?: string }
   run(): void
 }
 

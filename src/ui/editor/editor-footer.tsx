@@ -1,4 +1,4 @@
-import { ChevronDown, FlaskConical, Package, Play } from 'lucide-react'
+import { ChevronDown, FlaskConical, Package, Play, Plus } from 'lucide-react'
 import type { HomeChart } from '../../lab/inspections/charts'
 import { Button } from '../base/controls/button'
 import { MenuButton } from '../base/controls/menu-button'
@@ -11,6 +11,7 @@ import { clockModeOf } from '../session/engine/clock-mode'
 import { useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
 import { hidesExplanations, spoilersOf } from '../session/teaching/spoilers'
+import { addMenuStore, useIsAddOffered } from '../session/work/add-menu'
 import type { EditorAction } from './requests'
 import type { Busy } from './run/use-exclusive-run'
 import { KIND_NEEDS, type TextKind } from './text/text-kind'
@@ -93,6 +94,7 @@ export function EditorFooter({
           </Button>
         )}
         {kind === 'manifest' && <ApplyMenu busy={busy !== undefined} onStart={onStart} app={app} />}
+        {kind === 'manifest' && <AddButton />}
         {kind === 'lesson' && (
           <LessonButtons busy={busy !== undefined} onStart={onStart} onOpen={onOpenLesson} />
         )}
@@ -133,6 +135,28 @@ function ApplyMenu({ busy, app, onStart }: ButtonsProps & Pick<Props, 'app'>) {
     >
       <ChevronDown size={14} aria-hidden />
     </MenuButton>
+  )
+}
+
+function AddButton() {
+  const { page } = useSession()
+  const isOpen = addMenuStore.use(({ request }) => request !== undefined && !request.id)
+  const open = (opener: HTMLElement) => {
+    const { left, top } = opener.getBoundingClientRect()
+    addMenuStore(page).setState({ request: { x: left - 4, y: top - 4, opener } })
+  }
+  if (!useIsAddOffered()) return null
+  return (
+    <Button
+      icon={Plus}
+      className="h-8"
+      aria-haspopup="menu"
+      aria-expanded={isOpen}
+      onClick={({ currentTarget }) => open(currentTarget)}
+      data-testid="add"
+    >
+      Add
+    </Button>
   )
 }
 

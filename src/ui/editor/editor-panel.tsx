@@ -11,6 +11,7 @@ import { useHasWorkshop } from '../session/teaching/open-workshop'
 import { hidesExplanations, spoilersStore } from '../session/teaching/spoilers'
 import { panelOrderStore, scriptTabStore } from '../session/view/panel-order'
 import { uiStore } from '../session/view/ui-state'
+import { useIsAddOffered } from '../session/work/add-menu'
 import { editorLinkOf } from '../session/work/editor-link'
 import { useHasRemedies } from '../session/work/has-remedies'
 import { awaitedIn, awaitedStore, saveAwaited } from './awaited/awaited'
@@ -41,6 +42,7 @@ const Differences = lazyComponent(() => import('./diff/differences'))
 const ChartTree = lazyComponent(() => import('./chart/chart-tree'))
 const ChartPanel = lazyComponent(() => import('./chart/chart-panel'))
 const ControllerStatus = lazyComponent(() => import('./controller/controller-status'))
+const EmptyTab = lazyComponent(() => import('./add/empty-tab'))
 const GraphLink = lazyComponent(() => import('./drafts/graph-link'))
 
 const SELECTION_DEBOUNCE_MS = 150
@@ -64,6 +66,8 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   const chart = tabsStore.use((state) => activeTab(state).chart)
   const appDirectory = tabsStore.use((state) => activeTab(state).app)
   const app = chartsStore.use((state) => appOf(state, appDirectory))
+  const isAddOffered = useIsAddOffered()
+  const isEmpty = tabsStore.use((state) => activeTab(state).text === '') && isAddOffered
   const outcomeKey = tabsStore.use((state) => outcomeKeyOf(activeTab(state)))
   const hasCharts = chartsStore.use(({ charts = [] }) => charts.length > 0)
   const { request, enqueue, take } = editorRequestsStore.use()
@@ -172,7 +176,9 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
           }}
           onReady={() => setIsReady(true)}
           onChecked={setChecked}
-        />
+        >
+          <Suspense>{isEmpty && kind === 'manifest' && !awaited && <EmptyTab />}</Suspense>
+        </EditorView>
       </div>
       <Suspense>
         {isLinked && !isController && (

@@ -1,4 +1,4 @@
-import { type RefObject, useEffect, useRef, useState } from 'react'
+import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react'
 import { userInputStore } from '../session/engine/auto-state'
 import { useIsEngineLoaded } from '../session/engine/engine-loaded'
 import { loadScheduleOf } from '../session/engine/load-schedule'
@@ -19,6 +19,8 @@ interface Props {
   readonly editor: RefObject<TextEditor | undefined>
   /** Whether the editor is shown, or an action waits for it. Monaco doesn't load before that. */
   readonly isNeeded: boolean
+  /** What lies above the text. */
+  readonly children?: ReactNode
   onApply(): void
   onFormat(): void
   onSelect(): void
@@ -34,7 +36,7 @@ const PERSIST_DELAY_MS = 400
  * Hosts the text editor for the active tab: a plain textarea at once, and Monaco when it has loaded.
  * Edits reach the tab store immediately and browser storage shortly after.
  */
-export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
+export function EditorView({ editor, isNeeded, children, ...callbacks }: Props) {
   const page = usePage()
   const container = useRef<HTMLDivElement>(null)
   const statusBar = useRef<HTMLDivElement>(null)
@@ -161,6 +163,7 @@ export function EditorView({ editor, isNeeded, ...callbacks }: Props) {
       )}
       <div className="relative min-h-0 flex-1">
         <div ref={container} translate="no" className="editor-text absolute inset-0" />
+        {children}
       </div>
       {awaitsVim && <p className="vim-status">Read-only until Vim keys have loaded.</p>}
       <div

@@ -30,6 +30,8 @@ const RECENT_POINTS = 30
  */
 const GO_POINTS = { singleWord: 5, multipleWords: -10 }
 
+const ADDITION_POINTS = -50
+
 /** Results whose match score is below this fraction of the best score are dropped. */
 const RELATIVE_SCORE_MIN = 0.4
 
@@ -95,7 +97,9 @@ export function searchCommands(
       matchScore + bonus + (command.disabled ? -200 : 0) + (recencyBonus.get(command.id) ?? 0)
     scored.push({ command, matchScore, points })
   }
-  for (const command of commands) add(command, 0)
+  // Without that word, a question about disks or pods would get an addition first.
+  const asksToAdd = words.includes('add')
+  for (const command of commands) add(command, command.addition && !asksToAdd ? ADDITION_POINTS : 0)
   for (const command of actionCommands(session, targets, words)) add(command, 0)
   for (const command of goCommands(session.page, targets, words))
     add(command, words.length === 1 ? GO_POINTS.singleWord : GO_POINTS.multipleWords)
@@ -105,7 +109,10 @@ export function searchCommands(
     .sort((a, b) => b.points - a.points)
     .map(({ command, matchScore }) => ({
       command,
-      isNamed: isWordByWord(matchScore, words) && !command.id.startsWith('example '),
+      isNamed:
+        isWordByWord(matchScore, words) &&
+        !command.id.startsWith('example ') &&
+        (!command.addition || asksToAdd),
     }))
   const scaling = scaleCommands(session, query).map((command) => ({ command, isNamed: true }))
   return [...scaling, ...ranked]
@@ -139,8 +146,9 @@ export function withAnswers(
 
 /** Whether Enter may run the first result. An action on an object needs that object's name. */
 export function preselectsFirst([first]: readonly PaletteResult[], query: string): boolean {
-  const { target, objectName } = first?.command ?? {}
+  const { target, objectName, addition } = first?.command ?? {}
   const words = wordsOf(query)
+  if (addition && !words.includes('add')) return false
   return target ? asksForActionOn(target, words) : !objectName || words.includes(objectName)
 }
 
@@ -173,7 +181,7 @@ function defaultResults(
   })
   const used = new Set(recentResults.map(({ command }) => command.id))
   const rest = commands
-    .filter(({ id }) => !used.has(id))
+    .filter(({ id, addition }) => !used.has(id) && !addition)
     .map((command) => ({ command, heading: command.group }))
   return [...recentResults, ...rest]
 }

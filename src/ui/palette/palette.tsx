@@ -276,7 +276,7 @@ interface OptionProps {
 }
 
 function Option({ id, command, answer, selected, onHover, onRun }: OptionProps) {
-  const { label, keys, disabled } = command
+  const { label, keys, disabled, addition } = command
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the input handles the keyboard for all options
     <div
@@ -286,6 +286,8 @@ function Option({ id, command, answer, selected, onHover, onRun }: OptionProps) 
       aria-selected={selected}
       aria-disabled={disabled !== undefined}
       data-command={command.id}
+      data-add={addition?.id}
+      data-target={addition?.target}
       data-answer={answer?.kind}
       data-title={answer?.title}
       className={`flex min-h-8 items-center gap-3 rounded-lg px-2.5 py-1 text-[13px] ${selected ? 'bg-accent-soft inset-ring inset-ring-accent' : ''} ${disabled ? 'text-muted' : 'text-ink'}`}
@@ -294,6 +296,11 @@ function Option({ id, command, answer, selected, onHover, onRun }: OptionProps) 
     >
       {answer ? <AnswerText answer={answer} /> : <span className="min-w-0 truncate">{label}</span>}
       {disabled && <span className="ml-auto shrink-0 text-xs text-muted">{disabled}</span>}
+      {addition && !disabled && (
+        <span translate="no" className="ml-auto shrink-0 text-xs text-muted">
+          {addition.term}
+        </span>
+      )}
       {keys && !disabled && (
         <kbd className="ml-auto shrink-0 rounded border border-line px-1.5 font-mono text-xs leading-5 text-muted">
           {keys}

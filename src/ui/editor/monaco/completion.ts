@@ -1,47 +1,10 @@
 import * as monaco from 'monaco-editor/editor'
 import { type Kind, SCHEMA_URI } from './json-schema'
-import { expandSnippet, snippets } from './snippets'
 
 type CompletionProvider = monaco.languages.CompletionItemProvider
 type HoverProvider = monaco.languages.HoverProvider
 
 const SCHEMA_NAME = SCHEMA_URI.slice(SCHEMA_URI.lastIndexOf('/') + 1)
-
-/**
- * Whether the YAML document at the cursor is empty, apart from comments and the word being typed.
- */
-function isInEmptyDocument(model: monaco.editor.ITextModel, position: monaco.Position): boolean {
-  const isSeparator = (line: number) => /^---(\s|$)/.test(model.getLineContent(line))
-  if (!/^\w*$/.test(model.getLineContent(position.lineNumber))) return false
-  for (const step of [-1, 1]) {
-    for (let line = position.lineNumber + step; ; line += step) {
-      if (line < 1 || line > model.getLineCount() || isSeparator(line)) break
-      if (!/^\s*(#|$)/.test(model.getLineContent(line))) return false
-    }
-  }
-  return true
-}
-
-/** Suggests snippets for complete objects in an empty YAML document. */
-export const kindSnippets: CompletionProvider = {
-  provideCompletionItems(model, position) {
-    if (!isInEmptyDocument(model, position)) return { suggestions: [] }
-    const { startColumn, endColumn } = model.getWordUntilPosition(position)
-    const { lineNumber } = position
-    const range = new monaco.Range(lineNumber, startColumn, lineNumber, endColumn)
-    const suggestions = snippets.map(({ kind, detail, body }, index) => ({
-      label: kind,
-      detail,
-      kind: monaco.languages.CompletionItemKind.Snippet,
-      insertText: body,
-      insertTextRules: monaco.languages.CompletionItemInsertTextRule.InsertAsSnippet,
-      documentation: { value: `\`\`\`yaml\n${expandSnippet(body)}\n\`\`\`` },
-      sortText: `0${String(index).padStart(2, '0')}`,
-      range,
-    }))
-    return { suggestions }
-  },
-}
 
 interface TypeMetaLine {
   readonly field: string

@@ -6,6 +6,7 @@ import type { Tab } from '../tabs/tab-storage'
 import { tabsStore } from '../tabs/tabs'
 import type { Handover, TextEditor, TextEditorOptions } from '../text/text-editor'
 import { followVimSetting } from '../vim/vim-setting'
+import { followAdditions } from './added-lines'
 import {
   currentRange,
   dropErrors,
@@ -112,6 +113,7 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
     )
     onChange(shown.id, text)
   })
+  followAdditions(page, editor, () => shown.id)
   followVimSetting(page, editor, options.statusBar)
   const lineMarks = editor.createDecorationsCollection()
   return {

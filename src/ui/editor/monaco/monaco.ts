@@ -42,13 +42,14 @@ import type { Tab } from '../tabs/tab-storage'
 import { foldingRanges } from '../text/folding-ranges'
 import { textKind } from '../text/text-kind'
 import { watchWorkerStart } from './checks'
-import { kindSnippets, withMatchingKindsFirst, withoutSource } from './completion'
+import { withMatchingKindsFirst, withoutSource } from './completion'
 import { simplifyMarker, withClosestCorrections } from './corrections'
 import { customSchemas } from './custom-schemas'
 import { editorDefinitionsStore } from './definitions'
 import editorWorkerUrl from './editor.worker?worker&url'
 import { onSchemaRequest, whenFirstUsed } from './first-use'
 import { type Kind, kubernetesJsonSchema, manifestKinds, SCHEMA_URI } from './json-schema'
+import { registerKindCompletion } from './kind-completion'
 import { onEnterRules } from './on-enter'
 import { templateLanguage } from './template-language'
 import { defineThemes } from './themes'
@@ -198,7 +199,7 @@ async function prepare(page: Page): Promise<void> {
   })
   defineThemes(monaco)
   showDescriptions()
-  monaco.languages.registerCompletionItemProvider('yaml', kindSnippets)
+  registerKindCompletion(page)
   let descriptions: Descriptions = {}
   let data: SchemaData = { definitions: {} }
   const load = async () => {

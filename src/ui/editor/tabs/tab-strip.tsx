@@ -1,7 +1,6 @@
 import { Plus, X } from 'lucide-react'
 import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react'
 import { useShallow } from 'zustand/shallow'
-import { demoManifest } from '../../../lessons/demo/manifest'
 import { lazyComponent } from '../../base/loading/lazy-component'
 import { usePage, useSession } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
@@ -41,8 +40,6 @@ export function TabStrip({ hasLesson, tools, front }: Props) {
   const page = usePage()
   const ids = tabsStore.use(useShallow((state) => state.tabs.map(({ id }) => id)))
   const active = tabsStore.use((state) => state.active)
-  // The first screen has few controls, and the editor's menu makes a new tab too.
-  const hasOnlyDemo = tabsStore.use(({ tabs }) => tabs.every(({ text }) => text === demoManifest))
   const session = useSession()
   const lessonLabel = useHasWorkshop() ? 'Workshop' : page.isExample ? 'Example' : 'Lesson'
   const list = useRef<HTMLDivElement>(null)
@@ -127,7 +124,7 @@ export function TabStrip({ hasLesson, tools, front }: Props) {
       <div className="flex flex-1 items-center justify-between px-1" hidden={!showsManifest}>
         <button
           type="button"
-          className={hasOnlyDemo ? 'invisible' : 'icon-btn'}
+          className="icon-btn"
           aria-label="New tab"
           title="New tab"
           onClick={() => openNewTab(page)}

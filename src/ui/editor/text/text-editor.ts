@@ -33,6 +33,18 @@ export interface LineMarks {
   readonly selected?: LineSpan | undefined
 }
 
+/** What an addition has written. Its lines and ranges refer to `text`. */
+export interface AddedLines {
+  readonly tab: string
+  readonly text: string
+  readonly lines: readonly LineSpan[]
+  readonly notes: readonly { readonly line: number; readonly text: string }[]
+  /** The values that Tab visits. The ranges of one value change together. */
+  readonly blanks: readonly (readonly TextRange[])[]
+  /** Whether the first value is a placeholder, which the user has to replace. */
+  readonly needsInput: boolean
+}
+
 /** The layer above Monaco's text, for notes and the titles of folded objects. */
 export interface NoteSurface {
   readonly element: HTMLElement

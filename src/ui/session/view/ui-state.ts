@@ -101,9 +101,7 @@ export function showDetails(page: Page, selection: Subject): void {
 }
 
 export function openMenu(page: Page, menu: OpenMenu | undefined): void {
-  // A draft or a loose end has no actions, so it opens in Details instead.
-  if (menu?.subject?.kind === 'graph') showDetails(page, menu.subject)
-  else uiStore(page.run).setState({ menu })
+  uiStore(page.run).setState({ menu })
 }
 
 export function openDialog(page: Page, dialog: Dialog | undefined): void {

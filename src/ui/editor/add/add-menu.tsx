@@ -1,0 +1,85 @@
+import { useEffect, useState } from 'react'
+import { offersFor } from '../../../additions/offers'
+import { ActionPopover, type MenuAction } from '../../commands/action-popover'
+import { idOf } from '../../kinds/graph/node-id'
+import { useSession } from '../../session/owners/contexts'
+import type { Session } from '../../session/owners/session'
+import { notify } from '../../session/view/ui-state'
+import { type AddMenuRequest, addMenuStore } from '../../session/work/add-menu'
+import { editorLinkOf } from '../../session/work/editor-link'
+import { findManifest } from '../edits/find-manifest'
+import { enqueue, queueOf } from '../edits/replace-text'
+import { shownEditorStore } from '../shown-editor'
+import { activeTab, tabsStore } from '../tabs/tabs'
+import { actionsOf, cursorActions } from './menu-actions'
+import { appOf, readFile } from './read-file'
+import { checkParses, showLinesToCopy, writeAddition } from './write-addition'
+
+/** The menu Add, above the editor's button or at a card. */
+export default function AddMenu({ request }: { readonly request: AddMenuRequest }) {
+  const session = useSession()
+  const [actions, setActions] = useState<readonly MenuAction[]>()
+  const close = () => addMenuStore(session.page).setState({ request: undefined })
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `close` depends only on the session
+  useEffect(() => {
+    let isOpen = true
+    const { id } = request
+    void (id ? actionsAtCard(session, id) : actionsAtCursor(session)).then((found) => {
+      if (isOpen && found.length > 0) setActions(found)
+      else if (isOpen) close()
+    })
+    return () => {
+      isOpen = false
+    }
+  }, [session, request])
+  if (!actions) return null
+  return (
+    <ActionPopover
+      label="Add"
+      actions={actions}
+      at={request}
+      opensUp={!request.id}
+      onClose={() => {
+        close()
+        request.opener?.focus()
+      }}
+    />
+  )
+}
+
+/** Like `actionsAtCard`, it returns none after a notice. */
+async function actionsAtCursor(session: Session): Promise<readonly MenuAction[]> {
+  const { page } = session
+  const file = await readFile(session, activeTab(tabsStore(page).getState()))
+  if (!checkParses(session, file)) return []
+  const line = shownEditorStore(page).getState().shown?.editor.cursor().line ?? 1
+  return cursorActions(file, line, (offer) => void writeAddition(session, file, offer))
+}
+
+async function actionsAtCard(session: Session, id: string): Promise<readonly MenuAction[]> {
+  const { page } = session
+  const found = await enqueue(page, () => findManifest(session, queueOf(page).client, id))
+  const section = { heading: `Add to ${id.replace(/ .*\//, ' ')}` }
+  if (found) {
+    const file = await readFile(session, { name: found.file.path, text: found.file.text })
+    if (!checkParses(session, file)) return []
+    const target = file.app.file.findLastIndex((object) => idOf(object) === id)
+    const offers = offersFor(file.app, target)
+    return actionsOf(offers, section, (offer) => void writeAddition(session, file, offer))
+  }
+  // A chart or an overlay generates the object, or its text is broken.
+  const objects = editorLinkOf(session)
+    .drafts.get()
+    .map(({ object }) => object)
+  const target = objects.findIndex((object) => idOf(object) === id)
+  const tab = activeTab(tabsStore(page).getState())
+  if (!tab.chart && !checkParses(session, await readFile(session, tab))) return []
+  if (target < 0) {
+    notify(page, 'No open tab has the manifest of this object. Choose Edit YAML instead.', 'bad')
+    return []
+  }
+  const offers = offersFor(appOf(session, { file: objects, otherFiles: [] }), target)
+  return actionsOf(offers, section, (offer) => {
+    void showLinesToCopy(session, offer.plan(), { objects, reason: 'missing' })
+  })
+}

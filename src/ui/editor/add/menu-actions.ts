@@ -1,0 +1,78 @@
+// Arranges the offers of a file and its objects as the menu Add.
+import type { Offer } from '../../../additions/addition'
+import { offersFor } from '../../../additions/offers'
+import { referencesOf } from '../../../explain/references/references'
+import { groupBy } from '../../../std/group-by'
+import type { MenuAction } from '../../commands/action-popover'
+import type { ReadFile } from './read-file'
+
+type Section = MenuAction['section']
+type Run = (offer: Offer) => void
+
+/** More objects than this share one submenu. */
+const OTHER_OBJECTS_MAX = 3
+/** Beside an object's additions, only this many of the file's have a row of their own. */
+const FILE_ROWS_MAX = 2
+
+const submenuOf = (label: string, section: Section, children: readonly MenuAction[]) => ({
+  id: `submenu ${label}`,
+  label,
+  section,
+  children: children.map((child): MenuAction => ({ ...child, section: 'more' })),
+  run() {},
+})
+
+export function actionsOf(offers: readonly Offer[], section: Section, run: Run): MenuAction[] {
+  const toAction = (offer: Offer): MenuAction => ({
+    id: `${offer.id} ${offer.variant ?? ''}`,
+    label: offer.label,
+    section,
+    disabled: offer.disabled,
+    addition: { id: offer.id, term: offer.term },
+    run: () => run(offer),
+  })
+  return [...groupBy(offers, (offer) => offer.submenu ?? offer)].map(([key, members]) =>
+    typeof key === 'string' ? submenuOf(key, section, members.map(toAction)) : toAction(key),
+  )
+}
+
+/**
+ * Returns the index of the object at a line. If that has no offers, it is the workload that uses it, or
+ * else the nearest object with offers.
+ */
+function targetAt({ app, drafts }: ReadFile, line: number): number | undefined {
+  const own = drafts.findLastIndex(({ lines }) => lines!.first <= line)
+  const { kind, metadata } = app.file[own] ?? {}
+  const usesOwn = (index: number) =>
+    [...referencesOf(app.file[index]!)].some(
+      (one) => 'type' in one && one.type === kind && one.name === metadata?.name,
+    )
+  const all = [...app.file.keys()]
+  const hasOffers = (index: number) => offersFor(app, index).length > 0
+  if (hasOffers(own)) return own
+  return [...all.filter(usesOwn), ...all.slice(0, own).reverse(), ...all].find(hasOffers)
+}
+
+/** The additions for the object at the cursor, then for the file's other objects, then new objects. */
+export function cursorActions(file: ReadFile, line: number, run: Run): readonly MenuAction[] {
+  const { app } = file
+  const target = targetAt(file, line)
+  const fileSection = { heading: 'Add to the file' }
+  const forFile = actionsOf(offersFor(app), fileSection, run)
+  if (target === undefined) return forFile
+  const titleOf = (index: number) => `${app.file[index]!.kind} ${app.file[index]!.metadata.name}`
+  const otherSection = { heading: 'Add to another object' }
+  const others = app.file.flatMap((_, index) => {
+    const actions = index === target ? [] : actionsOf(offersFor(app, index), 'more', run)
+    const submenu = submenuOf(titleOf(index), otherSection, actions)
+    return actions.length > 0 ? { ...submenu, id: `object ${index}` } : []
+  })
+  return [
+    ...actionsOf(offersFor(app, target), { heading: `Add to ${titleOf(target)}` }, run),
+    ...(others.length > OTHER_OBJECTS_MAX
+      ? [submenuOf('Choose the object', otherSection, others)]
+      : others),
+    ...forFile.slice(0, FILE_ROWS_MAX),
+    submenuOf('Other objects', fileSection, forFile.slice(FILE_ROWS_MAX)),
+  ]
+}

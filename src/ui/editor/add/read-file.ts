@@ -1,0 +1,85 @@
+// Turns the editor's files and the cluster into what the additions read.
+import type { App } from '../../../additions/addition'
+import { LIVE_KINDS } from '../../../additions/offers'
+import type { KubeObject } from '../../../api/object'
+import { idOf } from '../../kinds/graph/node-id'
+import { graphOf } from '../../kinds/graph/source'
+import { reflectOtherKinds } from '../../session/objects/other-kinds'
+import type { Session } from '../../session/owners/session'
+import { perSession } from '../../session/owners/stores'
+import { type Draft, editorLinkOf } from '../../session/work/editor-link'
+import { hasRemedies } from '../../session/work/has-remedies'
+import { fileTabs } from '../awaited/awaited'
+import { readDrafts } from '../drafts/read-drafts'
+import { enqueue, queueOf } from '../edits/replace-text'
+import { kubectlNamespace } from '../run/kubectl-namespace'
+import type { Tab } from '../tabs/tab-storage'
+import { hasUserContent } from '../tabs/tabs'
+import { textKind } from '../text/text-kind'
+
+export interface NamedText {
+  readonly name: string
+  readonly text: string
+}
+
+interface Parsed {
+  readonly drafts: readonly Draft[]
+  /** The line of the first syntax error. Undefined if the text parses. */
+  readonly brokenLine: number | undefined
+}
+
+export interface ReadFile extends NamedText, Parsed {
+  /** `app.file` has the objects of `drafts`. */
+  readonly app: App
+}
+
+/** Each file's latest text and objects, by name, so that a menu parses only what has changed. */
+const parsedCacheOf = perSession(() => new Map<string, Parsed & { readonly key: string }>())
+
+async function parse(session: Session, { name, text }: NamedText): Promise<Parsed> {
+  const defaultNamespace = kubectlNamespace(session)
+  const key = `${defaultNamespace} ${text}`
+  const cached = parsedCacheOf(session).get(name)
+  if (cached?.key === key) return cached
+  return enqueue(session.page, async () => {
+    const { client } = queueOf(session.page)
+    const manifest = await client.parse(text)
+    const reader = { parse: async () => manifest, locate: async () => [] }
+    const drafts = await readDrafts(text, { client: reader, defaultNamespace })
+    const [error] = manifest.errors
+    const parsed = { key, drafts, brokenLine: error && (error.range?.startLine ?? 1) }
+    parsedCacheOf(session).set(name, parsed)
+    return parsed
+  })
+}
+
+/** The tabs with manifests. An unedited example isn't part of the user's app. */
+export const manifestTabs = ({ page }: Session): readonly Tab[] =>
+  fileTabs(page).filter((tab) => textKind(tab) === 'manifest' && (hasUserContent(tab) || tab.app))
+
+export async function readFile(session: Session, { name, text }: NamedText): Promise<ReadFile> {
+  reflectOtherKinds(session)
+  const tabs = manifestTabs(session).filter((tab) => tab.name !== name)
+  const [own, ...others] = await Promise.all(
+    [{ name, text }, ...tabs].map((file) => parse(session, file)),
+  )
+  const { drafts, brokenLine } = own!
+  // An app's files needn't have tabs.
+  const ofApp = editorLinkOf(session)
+    .drafts.get()
+    .filter(({ file }) => file !== undefined && file !== name)
+  const otherDrafts = [...ofApp, ...others.flatMap((other) => other.drafts)]
+  const otherFiles = [...new Map(otherDrafts.map(({ object }) => [idOf(object), object])).values()]
+  const app = appOf(session, { file: drafts.map(({ object }) => object), otherFiles })
+  return { name, text, drafts, brokenLine, app }
+}
+
+export function appOf(session: Session, files: Pick<App, 'file' | 'otherFiles'>): App {
+  const isRead = ({ kind = '' }: KubeObject) => LIVE_KINDS.includes(kind)
+  return {
+    ...files,
+    live: graphOf(session).objects.get().filter(isRead),
+    defaultNamespace: kubectlNamespace(session),
+    hasRemedies: hasRemedies(session),
+  }
+}

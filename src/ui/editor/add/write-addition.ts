@@ -1,0 +1,112 @@
+// Writes an addition into its tab, as one step of the editor's undo and of the page's.
+import type { Offer, Plan } from '../../../additions/addition'
+import type { KubeObject } from '../../../api/object'
+import { groupBy } from '../../../std/group-by'
+import { type TextChange, undoEdit } from '../../../std/merge-edits'
+import { setDialog } from '../../commands/dialog-state'
+import { notifyDone } from '../../commands/undo-history'
+import { idOf } from '../../kinds/graph/node-id'
+import { loadScheduleOf } from '../../session/engine/load-schedule'
+import type { Session } from '../../session/owners/session'
+import { announce } from '../../session/view/announce'
+import { arrangementStore } from '../../session/view/arrangement-state'
+import { notify } from '../../session/view/ui-state'
+import { showFile } from '../edits/find-manifest'
+import { type ManualReason, manualEdit } from '../edits/manual-edit'
+import { enqueue, queueOf, replaceText } from '../edits/replace-text'
+import { findTab, tabsStore } from '../tabs/tabs'
+import { rangeOfLine } from '../text/text-editor'
+import { addedLinesStore } from './added-state'
+import type { ReadFile } from './read-file'
+
+/** Returns false, after a notice, if the file has a syntax error. */
+export function checkParses(session: Session, { name, brokenLine }: ReadFile): boolean {
+  if (brokenLine === undefined) return true
+  notify(session.page, `Repair line ${brokenLine} of ${name} first. It isn't valid YAML.`, 'bad')
+  void showFile(session, name).then((editor) => editor?.goTo(rangeOfLine(brokenLine)))
+  return false
+}
+
+/** Shows what to write by hand, where the manifest can't be edited. */
+export async function showLinesToCopy(
+  session: Session,
+  plan: Plan,
+  { objects, reason }: { readonly objects: readonly KubeObject[]; readonly reason: ManualReason },
+): Promise<void> {
+  const edits = [...groupBy(plan.fields, ({ object }) => idOf(objects[object]!))]
+  const { advice, text } = await manualEdit(queueOf(session.page).client, reason, [
+    ...edits.map(([id, fields]) => ({ id, fields })),
+    { id: '', fields: [], objects: plan.objects },
+  ])
+  setDialog(session.page, { kind: 'lines-to-copy', title: `Add ${plan.summary}`, advice, text })
+}
+
+/** `shownText` is the tab's text, if that has more than the file's: a word that is being completed. */
+export function writeAddition(
+  session: Session,
+  file: ReadFile,
+  offer: Offer,
+  shownText = file.text,
+): Promise<void> {
+  const { page } = session
+  loadScheduleOf(page).hurry('editor')
+  return enqueue(page, async () => {
+    if (!checkParses(session, file)) return
+    const plan = offer.plan()
+    const places = [...plan.notes, ...plan.blanks.flatMap((blank) => blank.places)]
+    const locations = file.drafts.map(({ place }) => place!)
+    const written = await queueOf(page).client.write({ text: file.text, locations, plan, places })
+    if (!written)
+      return showLinesToCopy(session, plan, { objects: file.app.file, reason: 'shared' })
+    if (!(await replaceText(session, file.name, [shownText, written.text]))) return
+    const { id } = findTab(page, file.name)!
+    if (file.text.trim() === '') {
+      if (/^untitled(-\d+)?\.yaml$/.test(file.name))
+        tabsStore(page).getState().rename(id, 'app.yaml')
+      arrangementStore(page).getState().startPreview()
+    }
+    const found = new Map(places.map((place, at) => [place, written.places[at]]))
+    const added = {
+      tab: id,
+      text: written.text,
+      lines: written.lines,
+      notes: plan.notes.flatMap((note) => {
+        const line = found.get(note)?.line
+        return line ? { line, text: note.text } : []
+      }),
+      blanks: plan.blanks.map((blank) =>
+        blank.places.flatMap((one) => found.get(one)?.value ?? []),
+      ),
+      needsInput: plan.blanks[0]?.isUnknown === true,
+    }
+    addedLinesStore(page).setState({ added })
+    const change = { before: file.text, after: written.text, lines: written.lines }
+    const { summary, warning = 'It takes effect at Apply.' } = plan
+    notifyDone(session, {
+      isEdit: true,
+      text: `Added ${summary} in ${nameOf(session, id)}. ${warning}`,
+      undo: { undoes: `take ${summary} back`, undo: () => undoAddition(session, id, change) },
+    })
+    announce(page, plan.notes.map(({ text }) => text).join('. '))
+  })
+}
+
+/** Undefined if the tab is closed. */
+const nameOf = ({ page }: Session, tab: string): string | undefined =>
+  tabsStore(page)
+    .getState()
+    .tabs.find(({ id }) => id === tab)?.name
+
+function undoAddition(session: Session, tab: string, change: TextChange): Promise<void> {
+  const { page } = session
+  return enqueue(page, async () => {
+    const name = nameOf(session, tab)
+    if (name === undefined) return notify(page, 'That tab is closed, so it stays as it is.', 'bad')
+    const { text } = findTab(page, name)!
+    const undone = undoEdit(change, text)
+    if (undone === undefined)
+      notify(page, `You have rewritten those lines of ${name}. Undo that in the editor.`, 'bad')
+    else if (await replaceText(session, name, [text, undone]))
+      notify(page, `Removed those lines from ${name}. The cluster hasn't changed.`)
+  })
+}

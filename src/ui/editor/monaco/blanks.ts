@@ -1,0 +1,78 @@
+// Lets Tab visit the values of an addition. Monaco's snippets can't, because they are one piece of text.
+import type { AddedLines } from '../text/text-editor'
+import { monaco } from './monaco'
+
+type Editor = monaco.editor.IStandaloneCodeEditor
+
+const OPTIONS = {
+  className: 'added-blank',
+  stickiness: monaco.editor.TrackedRangeStickiness.AlwaysGrowsWhenTypingAtEdges,
+}
+
+interface BlankVisit {
+  /** Selects an addition's first value. */
+  start(added: AddedLines): void
+  end(): void
+}
+
+/** Escape, or leaving a value, ends the visit. */
+export function visitBlanks(editor: Editor): BlankVisit {
+  let blanks: readonly monaco.editor.IEditorDecorationsCollection[] = []
+  let current = 0
+  const end = () => {
+    const ended = blanks
+    blanks = []
+    for (const blank of ended) blank.clear()
+    // Otherwise the next key would type in several places.
+    const selection = editor.getSelection()
+    if (ended.length > 0 && selection) editor.setSelection(selection)
+  }
+  const select = (index: number) => {
+    const ranges = blanks[index]?.getRanges() ?? []
+    current = index
+    editor.setSelections(ranges.map((range) => monaco.Selection.fromRange(range, 0)))
+    editor.setScrollLeft(0)
+    editor.revealRangeInCenterIfOutsideViewport(ranges[0]!, monaco.editor.ScrollType.Immediate)
+  }
+  editor.onKeyDown((event) => {
+    const { keyCode, shiftKey, ctrlKey, metaKey } = event
+    const isSuggesting = editor.getDomNode()?.querySelector('.suggest-widget.visible')
+    const isTab = keyCode === monaco.KeyCode.Tab
+    // Enter would replace the selected value by a line break.
+    const isEnter = keyCode === monaco.KeyCode.Enter && !ctrlKey && !metaKey && !isSuggesting
+    const isEscape = keyCode === monaco.KeyCode.Escape && !isSuggesting
+    if (blanks.length === 0 || !(isTab || isEnter || isEscape)) return
+    if (!isEscape) {
+      event.preventDefault()
+      event.stopPropagation()
+    }
+    editor.trigger('blanks', 'hideSuggestWidget', undefined)
+    const next = Math.max(0, current + (shiftKey ? -1 : 1))
+    if (isTab && next < blanks.length) return select(next)
+    editor.setPosition(editor.getPosition()!)
+    end()
+  })
+  editor.onDidChangeCursorPosition(({ position, source }) => {
+    const isInside = blanks[current]?.getRanges().some((range) => range.containsPosition(position))
+    if (source !== 'api' && !isInside) end()
+  })
+  editor.onDidChangeModel(end)
+  const start = (added: AddedLines) => {
+    end()
+    blanks = added.blanks
+      .filter((ranges) => ranges.length > 0)
+      .map((ranges) =>
+        editor.createDecorationsCollection(
+          ranges.map(({ startLine, startColumn, endLine, endColumn }) => ({
+            range: new monaco.Range(startLine, startColumn, endLine, endColumn),
+            options: OPTIONS,
+          })),
+        ),
+      )
+    if (blanks.length > 0) select(0)
+    else editor.setPosition({ lineNumber: added.lines[0]?.first ?? 1, column: 1 })
+    // On a touch screen, the keyboard would cover the new lines.
+    if (added.needsInput || !matchMedia('(pointer: coarse)').matches) editor.focus()
+  }
+  return { start, end }
+}
