@@ -4,6 +4,7 @@ import path from 'node:path'
 import { gzipSync } from 'node:zlib'
 import type { Browser, Page } from '@playwright/test'
 import { type Measurement, sized } from '../bench/measurement'
+import { addition } from './addition'
 import { startChurn } from './churn'
 import { classLink } from './class-link'
 import { type CpuTime, longestTaskCpuTime } from './cpu-time'
@@ -36,6 +37,7 @@ export const groups: {
   terminal,
   back,
   search,
+  addition,
   'lesson-link': lessonLink,
   'workshop-link': workshopLink,
   'class-link': classLink,
