@@ -142,6 +142,22 @@ describe('WordPress', () => {
     expect(diagnosis('blog')).toMatch(/stuck .*needs a database/)
   })
 
+  it('logs in as root and creates its database, but only before version 5.7', () => {
+    const env = `[{name: WORDPRESS_DB_HOST, value: store}, ${password('WORDPRESS_DB_PASSWORD')}]`
+    const site = (name: string, tag: string) =>
+      deployment(name, `image: "wordpress:${tag}", env: ${env}`) + service(name, 80)
+    const store = `image: "mysql:5.6", env: [${password('MYSQL_ROOT_PASSWORD')}]`
+    apply(
+      [
+        site('old', '4.8-apache'),
+        site('new', '6.8'),
+        deployment('store', store),
+        service('store', 3306),
+      ].join(''),
+    )
+    expect([visit('old').status, visit('new').status]).toEqual([302, 500])
+  })
+
   it('opens through an Ingress once it has one, and fails while that is gone', () => {
     const env = `[{name: WORDPRESS_DB_HOST, value: mysql}, {name: WORDPRESS_DB_USER, value: root}, {name: WORDPRESS_DB_NAME, value: app}, ${password('WORDPRESS_DB_PASSWORD')}]`
     apply(`${deployment('blog', `image: "wordpress:6.8", env: ${env}`)}${service('mysql', 3306)}

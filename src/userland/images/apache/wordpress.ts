@@ -1,7 +1,8 @@
 // WordPress: the installer, a front page with comments, and the image's entrypoint. Everything that
 // the site shows comes from its MySQL database.
 
-import { Future, type Task } from '../../../sim/task'
+import { Future, type Task, wait } from '../../../sim/task'
+import { seconds } from '../../../sim/time'
 import { bytesOf } from '../../../std/bytes'
 import { refusedGap } from '../../../std/gap'
 import { errorText } from '../../files/errno'
@@ -65,12 +66,9 @@ const installForm = `<h1>Welcome</h1>
 const setting = (process: Process, name: string, defaultValue: string) =>
   readEnvOrFile(process, `WORDPRESS_DB_${name}`) || defaultValue
 
-/** Runs SQL in the site's database, and responds with WordPress's error page if it can't connect. */
-function query(
-  process: Process,
-  sql: string,
-  respond: (result: SqlResponse) => HttpResponse,
-): Future<HttpResponse> {
+const databaseOf = (process: Process) => setting(process, 'NAME', 'wordpress')
+
+function send(process: Process, database: string, sql: string): Future<SqlResponse> {
   // For PHP, `localhost` is a socket, whose path may follow a colon.
   const [address = '', path = '/tmp/mysql.sock'] = setting(process, 'HOST', 'mysql').split(
     /:(?=\/)/,
@@ -84,16 +82,27 @@ function query(
       port: Number(port),
       error: 'refused',
     })
-    return Future.resolved(databaseErrorPage)
+    return Future.resolved({ results: [], database, refused: '2002: No such file or directory' })
   }
   const request: SqlRequest = {
     user: setting(process, 'USER', 'example username'),
     password: setting(process, 'PASSWORD', 'example password'),
-    database: setting(process, 'NAME', 'wordpress'),
+    database,
     sql,
   }
+  const response = new Future<SqlResponse>()
+  queryMysql(process, { ...target.value, request }, (result) => response.resolve(result))
+  return response
+}
+
+/** Runs SQL in the site's database, and responds with WordPress's error page if it can't connect. */
+function query(
+  process: Process,
+  sql: string,
+  respond: (result: SqlResponse) => HttpResponse,
+): Future<HttpResponse> {
   const response = new Future<HttpResponse>()
-  queryMysql(process, { ...target.value, request }, (result) => {
+  send(process, databaseOf(process), sql).onDone((result) => {
     const isUsable = result.refused === undefined && result.fault?.kind !== 'write'
     response.resolve(isUsable ? respond(result) : databaseErrorPage)
   })
@@ -194,11 +203,30 @@ export const wordpressFiles: readonly string[] = [
   '/readme.html',
 ]
 
-/** The image's `docker-entrypoint.sh`: copies WordPress into a document root that doesn't have it. */
-export function* wordpressEntrypoint(process: Process): Task<number> {
-  const { files, args, errors } = process
+const connectionTries = 10
+const connectionPause = seconds(3)
+
+/** Creates the site's database unless it exists. Returns false if the server stays out of reach. */
+function* createDatabase(process: Process): Task<boolean> {
+  const sql = `CREATE DATABASE IF NOT EXISTS \`${databaseOf(process)}\``
+  for (let tries = 1; ; tries++) {
+    const { refused } = yield* wait(send(process, '', sql))
+    if (refused === undefined) return true
+    yield* process.errors.write(`\nMySQL Connection Error: ${refused}\n`)
+    if (tries === connectionTries) return false
+    yield* wait(process.computer.sleep(connectionPause))
+  }
+}
+
+/**
+ * The image's `docker-entrypoint.sh`: copies WordPress into a document root that doesn't have it.
+ * Before version 5.7, it also makes root the default user, and creates the database.
+ */
+export function* wordpressEntrypoint(process: Process, version: string): Task<number> {
+  const { files, args, errors, variables } = process
   const command = args.slice(1)
-  if (/^(apache2|php-fpm)/.test(command[0] ?? '') && !files.exists(`${documentRoot}/index.php`)) {
+  const isServer = /^(apache2|php-fpm)/.test(command[0] ?? '')
+  if (isServer && !files.exists(`${documentRoot}/index.php`)) {
     yield* errors.write(`WordPress not found in ${documentRoot} - copying now...\n`)
     const existing = files.list(documentRoot)
     if (existing.ok && existing.value.length > 0) {
@@ -214,6 +242,13 @@ export function* wordpressEntrypoint(process: Process): Task<number> {
     }
     if (files.user.uid === 0) changeOwnerRecursively(files, documentRoot, webUser)
     yield* errors.write(`Complete! WordPress has been successfully copied to ${documentRoot}\n`)
+  }
+  const isConfigured = ['HOST', 'USER', 'PASSWORD', 'NAME'].some((one) => setting(process, one, ''))
+  if (isServer && isConfigured && /^([34]|5\.[0-6])\b/.test(version)) {
+    variables.set('WORDPRESS_DB_USER', setting(process, 'USER', 'root'))
+    const isReached = yield* createDatabase(process)
+    // Version 5 starts without its database.
+    if (!isReached && !version.startsWith('5')) return 1
   }
   return yield* replaceProcess(process, command)
 }

@@ -1,6 +1,7 @@
 import type { FileList } from '../../files/build'
 import { newDirectory, newProgram } from '../../files/node'
 import { defaultPath } from '../../shell/execute'
+import type { Program } from '../../shell/process'
 import { httpdOf } from '../apache/httpd'
 import type { PhpScript } from '../apache/script'
 import {
@@ -156,7 +157,8 @@ export const webImages = [
     ])
     const entrypoint = { 'usr/local/bin/docker-entrypoint.sh': newProgram('entrypoint') }
     const base = php(tag, { ...Object.fromEntries(sources), ...entrypoint }, wordpressScripts)
-    const programs = { ...base.programs, entrypoint: wordpressEntrypoint }
+    const start: Program = (process) => wordpressEntrypoint(process, tag.version)
+    const programs = { ...base.programs, entrypoint: start }
     return { ...base, entrypoint: ['docker-entrypoint.sh'], volumes: ['/var/www/html'], programs }
   }),
   image('caddy', 20.5, (tag) => ({
