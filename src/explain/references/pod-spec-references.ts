@@ -17,7 +17,8 @@ export function* podSpecReferences(spec: PodSpec, at: FieldPath): Generator<Name
     const path = [...at, account]
     yield { relation, type: 'ServiceAccount', name: spec[account], label: 'as identity', path }
   }
-  for (const [{ name }, path] of itemsAt(spec.imagePullSecrets, ...at, 'imagePullSecrets')) {
+  for (const [{ name }, item] of itemsAt(spec.imagePullSecrets, ...at, 'imagePullSecrets')) {
+    const path = [...item, 'name']
     // The kubelet only warns about a missing pull secret, and pulls without it.
     yield { relation, type: 'Secret', name, label: 'to pull images', path, isOptional: true }
   }
@@ -81,7 +82,7 @@ function* variableReferences(container: Container, at: FieldPath): Generator<Nam
     }
     for (const [{ valueFrom }, variable] of itemsAt(container.env, ...at, 'env')) {
       const { name, key, optional: isOptional } = valueFrom?.[`${field}KeyRef`] ?? {}
-      if (!name) continue
+      if (!name && !key) continue
       const path = [...variable, 'valueFrom', `${field}KeyRef`]
       const parts = partAt('key', key, [...path, 'key'])
       yield { relation, type, label, name, isOptional, parts, path: [...path, 'name'] }

@@ -1,11 +1,12 @@
 // The pod templates of workloads, and the labels that their pods get.
 import type { StatefulSet } from '../../api/generated/apps-v1'
 import type { CronJob } from '../../api/generated/batch-v1'
-import type { Pod, PodTemplateSpec } from '../../api/generated/core-v1'
+import type { Container, Pod, PodTemplateSpec } from '../../api/generated/core-v1'
 import type { Labels } from '../../api/machinery/selectors'
 import type { KubeObject } from '../../api/object'
 import type { FieldPath } from '../../lab/diagnosis/diagnosis'
 import { typeOf } from './object-type'
+import { itemsAt } from './reference'
 
 export const WORKLOAD_TYPES = [
   'Pod',
@@ -32,6 +33,14 @@ export function templateOf(
   if (type !== 'CronJob') return { path, ...(object as StatefulSet).spec?.template }
   const job = (object as CronJob).spec?.jobTemplate
   return { path: ['spec', 'jobTemplate', ...path], ...job?.spec?.template }
+}
+
+/** Returns a workload's containers and then its init containers, each with its path. */
+export function containersAt(object: KubeObject): readonly [Container, FieldPath][] {
+  const { spec, path = [] } = templateOf(object) ?? {}
+  return (['containers', 'initContainers'] as const).flatMap((list) =>
+    itemsAt(spec?.[list], ...path, 'spec', list),
+  )
 }
 
 /**

@@ -12,7 +12,7 @@ import type { FieldPath } from '../../lab/diagnosis/diagnosis'
 import { typeOf } from './object-type'
 import { podSpecReferences } from './pod-spec-references'
 import { templateOf } from './pod-template'
-import { itemsAt, partAt, type Reference } from './reference'
+import { itemsAt, type NameReference, partAt, type Reference } from './reference'
 
 type References = Iterable<Reference>
 
@@ -59,19 +59,22 @@ export function referencesOf(object: KubeObject): References {
     }
     case 'PersistentVolumeClaim': {
       const { volumeName, storageClassName } = (object as PersistentVolumeClaim).spec ?? {}
-      return [weak('PersistentVolume', volumeName, ''), weak('StorageClass', storageClassName, '')]
+      return [
+        { ...weak('PersistentVolume', volumeName, ['spec', 'volumeName']), namespace: '' },
+        { ...weak('StorageClass', storageClassName, ['spec', 'storageClassName']), namespace: '' },
+      ]
     }
     case 'ServiceAccount':
-      return ((object as ServiceAccount).imagePullSecrets ?? []).map(({ name }) =>
-        weak('Secret', name),
+      return itemsAt((object as ServiceAccount).imagePullSecrets, 'imagePullSecrets').map(
+        ([{ name }, at]) => weak('Secret', name, [...at, 'name']),
       )
     default:
       return []
   }
 }
 
-function weak(type: string, name: string | undefined, namespace?: string): Reference {
-  return { relation: 'uses', type, namespace, name, path: [], isWeak: true }
+function weak(type: string, name: string | undefined, path: FieldPath): NameReference {
+  return { relation: 'uses', type, name, path, isWeak: true }
 }
 
 /** Formats a Service's ports, such as `:80 → 8080`. */
