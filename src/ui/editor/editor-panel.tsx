@@ -1,5 +1,6 @@
 import { Eye } from 'lucide-react'
 import { Suspense, useCallback, useEffect, useRef, useState } from 'react'
+import { useElementSize } from '../base/controls/element-size'
 import { lazyComponent } from '../base/loading/lazy-component'
 import { kubectl } from '../commands/kubectl'
 import { useCapability } from '../session/capabilities'
@@ -54,6 +55,8 @@ const SELECTION_DEBOUNCE_MS = 150
 export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   const page = usePage()
   const editor = useRef<TextEditor>(undefined)
+  const panel = useRef<HTMLElement>(null)
+  const panelSize = useElementSize(panel)
   const [previews, setPreviews] = useState<readonly Preview[]>()
   const [checked, setChecked] = useState(true)
   const runs = useRuns(editor, setPreviews)
@@ -146,6 +149,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
   )
   return (
     <section
+      ref={panel}
       className="flex h-full flex-col bg-surface"
       aria-label="Manifest"
       data-testid="manifest"
@@ -186,6 +190,7 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
         )}
       </Suspense>
       <MessageList
+        panelHeight={panelSize?.height}
         messages={outcome?.messages ?? []}
         onGoTo={goTo}
         onDismiss={() => runs.dismiss(outcomeKey)}

@@ -17,6 +17,8 @@ const RecreateButton = lazyComponent(() => import('./recreate-button'))
 
 interface Props {
   readonly messages: readonly Message[]
+  /** The height of the editor's panel, in pixels. Undefined until it has been laid out. */
+  readonly panelHeight: number | undefined
   onGoTo(range: FileRange): void
   onDismiss(): void
   /** Creates a missing namespace, and applies again. Undefined if the page offers no remedies. */
@@ -32,6 +34,8 @@ const SHOWN_MAX = 100
 const FADE_AFTER_MS = 10_000
 /** The number of plain results that need no summary above them. */
 const UNSUMMARIZED_MAX = 3
+/** In a shorter panel, as with the terminal open, the summary stands for the objects that succeeded. */
+const ROOMY_HEIGHT_PX = 400
 const ICONS = { good: CircleCheck, plain: Minus, bad: CircleX, note: Info }
 const TONES = { good: 'text-green', plain: 'text-muted', bad: 'text-red', note: 'text-muted' }
 
@@ -39,14 +43,25 @@ const TONES = { good: 'text-green', plain: 'text-muted', bad: 'text-red', note: 
  * Lists the results of an editor action, object by object. Errors link to their line in the
  * manifest. Plain results fade, unless the pointer or the focus is on them.
  */
-export function MessageList({ messages, onDismiss, onDifferences, ...actions }: Props) {
+export function MessageList({
+  messages,
+  panelHeight,
+  onDismiss,
+  onDifferences,
+  ...actions
+}: Props) {
   const [choice, setOpen] = useState<boolean>()
   const applied = messages.filter(({ outcome }) =>
     /^(created|configured|unchanged)$/.test(outcome ?? ''),
   )
-  const open =
-    choice ??
-    (applied.length <= UNFOLDED_OBJECTS_MAX || messages.some(({ tone }) => tone === 'bad'))
+  const isShort = panelHeight !== undefined && panelHeight < ROOMY_HEIGHT_PX
+  const remarks = messages.filter((message) => !message.outcome || needsAttention([message]))
+  const isBrief = isShort && messages.length - remarks.length > 1
+  const isOpenAtFirst = isBrief
+    ? remarks.length > 0
+    : applied.length <= UNFOLDED_OBJECTS_MAX || messages.some(({ tone }) => tone === 'bad')
+  const open = choice ?? isOpenAtFirst
+  const listed = isBrief && isOpenAtFirst && choice === undefined ? remarks : messages
   const [isHeld, setIsHeld] = useState(false)
   const fades = !needsAttention(messages) && !onDifferences
   const dismiss = useEffectEvent(onDismiss)
@@ -56,11 +71,11 @@ export function MessageList({ messages, onDismiss, onDifferences, ...actions }: 
     return () => clearTimeout(timer)
   }, [fades, isHeld, messages])
   if (messages.length === 0) return null
-  const hasSummary = !fades || messages.length > UNSUMMARIZED_MAX
+  const hasSummary = !fades || isBrief || messages.length > UNSUMMARIZED_MAX
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the handlers only postpone the fading
     <div
-      className="flex max-h-[40%] shrink-0 flex-col border-t border-line"
+      className={`flex shrink-0 flex-col border-t border-line ${isShort && !choice ? 'max-h-[30%]' : 'max-h-[40%]'}`}
       onPointerEnter={() => setIsHeld(true)}
       onPointerLeave={() => setIsHeld(false)}
       onFocus={() => setIsHeld(true)}
@@ -102,12 +117,12 @@ export function MessageList({ messages, onDismiss, onDifferences, ...actions }: 
         data-testid="messages"
         aria-label="Outcome"
       >
-        {messages.slice(0, SHOWN_MAX).map((message, index) => (
+        {listed.slice(0, SHOWN_MAX).map((message, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the list is always replaced as a whole
           <MessageItem key={index} message={message} {...actions} />
         ))}
-        {messages.length > SHOWN_MAX && (
-          <li className="text-muted">{messages.length - SHOWN_MAX} more</li>
+        {listed.length > SHOWN_MAX && (
+          <li className="text-muted">{listed.length - SHOWN_MAX} more</li>
         )}
       </ul>
     </div>
