@@ -18,6 +18,7 @@ import { type Draft, editorLinkOf } from '../../session/work/editor-link'
 import { chartsStore } from '../chart/charts'
 import { correctionOf } from '../edits/correction'
 import { LiveManifest } from '../notes/live-manifest'
+import { usePartners } from '../partners/use-partners'
 import { kubectlNamespace } from '../run/kubectl-namespace'
 import { useShownEditor } from '../shown-editor'
 import { directoryOf, type Tab } from '../tabs/tab-storage'
@@ -53,6 +54,7 @@ export default function GraphLink({
   const source = useBeat()?.source
   const taught = useTaughtLine(drafts)
   const lit = (source && beatLine(source, drafts, session.cluster)) ?? taught
+  usePartners(editor, drafts)
   useEffect(() => publishDrafts(session, subject, setReadSubject), [session, subject])
   useEffect(() => {
     if (!editor || drafts.length === 0) return

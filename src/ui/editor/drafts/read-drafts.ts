@@ -46,23 +46,20 @@ export async function readDrafts(text: string, options: ReadOptions): Promise<re
   const definitions = objects.filter(
     (object) => object && typeOf(object) === 'CustomResourceDefinition',
   ) as CustomResourceDefinition[]
-  const linesOf = async (
+  const rangesOf = (
     { document, itemPath }: LocatedObject,
     paths: readonly LocatedObject['itemPath'][],
-  ) => {
-    const ranges = await client.locate(
-      paths.map((path) => ({ document, path: [...itemPath, ...path] })),
-    )
-    return ranges.map((range) => range?.startLine)
-  }
+  ) => client.locate(paths.map((path) => ({ document, path: [...itemPath, ...path] })))
   const located = items.map(async (item, index): Promise<Draft[]> => {
     const object = objects[index]
     if (!object) return []
     const paths = pathsIn(item.value, LOCATED_FIELDS_MAX / items.length)
-    const [first = item.lines.first, ...lines] = await linesOf(item, [[], ...paths])
+    const [start, ...ranges] = await rangesOf(item, [[], ...paths])
+    const first = start?.startLine ?? item.lines.first
+    const fields = paths.map((path, at) => [path.join('.'), ranges[at]] as const)
     const next = items[index + 1]
-    const [end = item.lines.last + 1] =
-      next?.document === item.document ? await linesOf(next, [[]]) : []
+    const [following] = next?.document === item.document ? await rangesOf(next, [[]]) : []
+    const end = following?.startLine ?? item.lines.last + 1
     const { name, labels, namespace } = object.metadata
     const own = Object.entries(object.metadata.annotations ?? {}).filter(
       ([key]) => key === callsAnnotation || key === behaviorAnnotation,
@@ -82,7 +79,8 @@ export async function readDrafts(text: string, options: ReadOptions): Promise<re
         text,
         place: { document: item.document, path: item.itemPath },
         lines: { first, last: Math.max(first, end - 1) },
-        fieldLines: Object.fromEntries(paths.map((path, at) => [path.join('.'), lines[at]])),
+        fieldLines: Object.fromEntries(fields.map(([path, range]) => [path, range?.startLine])),
+        fieldRanges: Object.fromEntries(fields),
       },
     ]
   })
@@ -119,7 +117,7 @@ function isNamespaced(
 }
 
 /** Undefined if the value has no name, or no kind that a cluster could serve. */
-function decodeObject(value: Fields, schema: SchemaData): KubeObject | undefined {
+export function decodeObject(value: Fields, schema: SchemaData): KubeObject | undefined {
   const { apiVersion, kind } = value
   if (typeof apiVersion !== 'string' || typeof kind !== 'string' || !/^\w+$/.test(kind))
     return undefined

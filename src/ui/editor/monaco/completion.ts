@@ -63,7 +63,7 @@ export function withMatchingKindsFirst(
         const name = nameOf(label)
         // monaco-yaml suggests a skeleton object for every kind, all with the same label.
         const isSkeleton = kind === Class || kind === Module
-        if (seen.has(name) || name === SCHEMA_NAME || isSkeleton) return false
+        if (seen.has(name) || name === SCHEMA_NAME || name === '""' || isSkeleton) return false
         seen.add(name)
         return true
       })
@@ -81,6 +81,10 @@ function nameOf(label: string | monaco.languages.CompletionItemLabel): string {
 }
 
 const CHOICE = /\$\{\d+\|.*?\|\}/g
+/** The schema gives the name of a reference the default `""`, which is never what the user wants. */
+const EMPTY_DEFAULT = /\$\{(\d+):""\}/g
+
+export const SUGGEST_AGAIN = { id: 'editor.action.triggerSuggest', title: 'Suggest values' }
 
 /**
  * Simplifies a completion's insert text. Snippet choices capture Enter, so they are replaced by the
@@ -88,17 +92,15 @@ const CHOICE = /\$\{\d+\|.*?\|\}/g
  * starts a new line if the text is already typed.
  */
 function simplifyItem(item: monaco.languages.CompletionItem): monaco.languages.CompletionItem {
-  const insertText = item.insertText.replace(CHOICE, '')
+  const insertText = item.insertText.replace(CHOICE, '').replace(EMPTY_DEFAULT, '$$$1')
+  const isField = item.kind === monaco.languages.CompletionItemKind.Property
   const hasPlaceholders = /[$\\}]/.test(insertText)
   return {
     ...item,
     documentation: truncateDocumentation(item.documentation),
     insertText,
     insertTextRules: hasPlaceholders ? item.insertTextRules : undefined,
-    command:
-      insertText === item.insertText
-        ? item.command
-        : { id: 'editor.action.triggerSuggest', title: 'Suggest values' },
+    command: isField || insertText !== item.insertText ? SUGGEST_AGAIN : item.command,
   }
 }
 

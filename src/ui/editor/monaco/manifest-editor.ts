@@ -18,6 +18,7 @@ import {
 import { existingModel, modelOf, replaceText } from './models'
 import { languageFor, monaco, TEMPLATE } from './monaco'
 import { createNoteSurface } from './note-surface'
+import { createPartnerSurface } from './partner-surface'
 import { pasteRepaired, textAround } from './paste'
 import { monacoThemeName } from './themes'
 
@@ -37,7 +38,8 @@ export const APPEARANCE: monaco.editor.IStandaloneEditorConstructionOptions = {
   padding: { top: 10, bottom: 14 },
   fixedOverflowWidgets: true,
   quickSuggestions: { other: true, comments: false, strings: true },
-  suggest: { showWords: false },
+  // A field with required fields is inserted as a snippet, in which Monaco would suggest nothing.
+  suggest: { showWords: false, snippetsPreventQuickSuggestions: false },
   // If the suggestion is already fully typed, Enter starts a new line instead of accepting it.
   acceptSuggestionOnEnter: 'smart',
   hover: { above: false },
@@ -119,6 +121,7 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
   return {
     plain: false,
     surface: createNoteSurface(editor),
+    partners: createPartnerSurface(editor),
     show: (next) => shown.switchTo(next),
     ...cursorMethods(editor),
     text: () => editor.getModel()!.getValue(),

@@ -1,5 +1,6 @@
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import type { PasteContext } from '../../commands/manifest/pasted'
+import type { PartnerSurface } from '../partners/surface'
 import type { Cursor, Tab } from '../tabs/tab-storage'
 
 /** A message attached to a range of the editor's text. */
@@ -84,6 +85,8 @@ export interface TextEditor {
   readonly plain: boolean
   /** Undefined for the textarea. */
   readonly surface?: NoteSurface
+  /** Undefined for the textarea. */
+  readonly partners?: PartnerSurface
   /** Switches to a tab, or updates the shown one. Monaco can undo a change of its text. */
   show(tab: Tab): void
   text(): string

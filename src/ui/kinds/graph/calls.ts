@@ -85,7 +85,8 @@ function runSearch(workload: KubeObject, { services, entries }: ObjectIndex): Se
   return { reads, calls }
 }
 
-function originOf({ source }: Call, workload: KubeObject, container: FieldPath): CallOrigin {
+/** Returns the field that names a call's host. `container` is the path of the caller. */
+export function originOf({ source }: Call, workload: KubeObject, container: FieldPath): CallOrigin {
   const { namespace = '' } = workload.metadata
   const id = idOf(workload)
   if (source.type === 'demo') return { id, path: [...container, 'image'] }

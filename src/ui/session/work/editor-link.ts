@@ -16,6 +16,10 @@ export interface Draft {
   readonly place?: { readonly document: number; readonly path: readonly (string | number)[] }
   /** The lines of its fields, by their path joined with dots. */
   readonly fieldLines?: { readonly [path: string]: number | undefined }
+  /** Where their keys are, or the items of a list. The end is exclusive. */
+  readonly fieldRanges?: {
+    readonly [path: string]: Record<'startLine' | 'startColumn' | 'endColumn', number> | undefined
+  }
   /** The object as it is written, with its namespace, and the whole text. Undefined if `lines` is. */
   readonly manifest?: KubeObject
   readonly text?: string
