@@ -229,6 +229,36 @@ test('getting text into the editor', async ({ page }) => {
     await expect(editor.messages.filter({ hasText: 'configmap/typed created' })).toBeVisible()
   })
 
+  await test.step('partners are framed, and completion goes on from a field to its values', async () => {
+    const { keyboard } = page
+    const suggestion = page.locator('.suggest-widget.visible .monaco-list-row').first()
+    const accept = async (typed: string, suggested: string) => {
+      await keyboard.type(typed)
+      await expect(suggestion).toHaveAttribute('aria-label', new RegExp(`^${suggested}(,|$)`))
+      await keyboard.press('Enter')
+    }
+    const pod = 'apiVersion: v1\nkind: Pod\nmetadata: {name: reader, labels: {app: reader}}\n'
+    await editor.write(`${pod}spec:\n  containers:\n  - name: main\n    envFrom:\n    - c`)
+    await accept('onf', 'configMapRef')
+    await accept('ty', 'typed')
+    await expect(editor.text).toContainText(/configMapRef:\s+name:\styped/)
+
+    await editor.write(`${pod}---\napiVersion: v1\nkind: Service\nmetadata: {name: reader}\n`)
+    await accept('spe', 'spec')
+    await accept('selec', 'selector')
+    await accept('', 'app: reader')
+    await expect(page.locator('.monaco-editor .partner')).toHaveCount(2)
+  })
+
+  await test.step('the terminal leaves the text its room, and the summary stands for the results', async () => {
+    await page.setViewportSize({ width: 1366, height: 657 })
+    await page.getByTestId('terminal-toggle').click()
+    await editor.apply(web(1, 'nginx:1.27'))
+    await expect(page.getByTestId('outcome')).toBeVisible()
+    await expect(page.getByTestId('messages')).toBeHidden()
+    await page.getByTestId('terminal-toggle').click()
+  })
+
   await test.step('dropped manifests open in tabs, and other files are reported as skipped', async () => {
     await editor.drop([
       { name: 'one.yaml', text: 'kind: One\n' },
