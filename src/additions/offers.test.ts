@@ -188,6 +188,13 @@ describe('a manifest that someone else wrote', () => {
     expect(offerOf(twins, `${id} Deployment/web`).disabled).toBe(shared)
   })
 
+  it('gets nothing for an object that a later one replaces', () => {
+    const { file } = appAfter('pod')
+    const twice = { ...empty, file: [...file, ...file] }
+    const isEnabled = (at: number) => offersFor(twice, at).some(({ disabled }) => !disabled)
+    expect([isEnabled(0), isEnabled(1)]).toEqual([false, true])
+  })
+
   it("gets a warning with a Service for another's pods", () => {
     expect(offerOf(twins, 'service Deployment/web').plan().warning).toContain(shared)
   })

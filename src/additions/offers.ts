@@ -1,5 +1,6 @@
 // The table of additions, in the order of the menu.
 import type { Service } from '../api/generated/core-v1'
+import { keyOf } from '../api/object'
 import { typeOf } from '../explain/references/object-type'
 import { WORKLOAD_TYPES } from '../explain/references/pod-template'
 import { assert } from '../std/assert'
@@ -72,17 +73,25 @@ function entriesFor(survey: Survey, target: number | undefined): readonly Entry[
   return object && type === 'Namespace' ? [quota(survey, object.metadata.name, target)] : []
 }
 
+/** Whether the file has an object again further down, where it replaces this one at Apply. */
+function isReplaced({ file }: App, index: number): boolean {
+  const [first, ...later] = file.slice(index).map((object) => `${typeOf(object)} ${keyOf(object)}`)
+  return later.some((id) => id === first)
+}
+
 /**
  * Returns the additions to the object `app.file[target]`, or without a target those to the file. A
  * disabled offer has no plan.
  */
 export function offersFor(app: App, target?: number): readonly Offer[] {
+  const replaced =
+    target !== undefined && isReplaced(app, target) && 'A later object has the same name'
   return entriesFor(new Survey(app), target).map(({ draft, kinds = [], disabled, ...entry }) => ({
     ...entry,
     kindNames: kinds.flatMap(namesOfKind),
-    disabled: disabled || undefined,
+    disabled: replaced || disabled || undefined,
     plan() {
-      assert(!disabled, `the addition ${entry.id} is disabled`)
+      assert(!replaced && !disabled, `the addition ${entry.id} is disabled`)
       return planOf(draft(), app.file.length)
     },
   }))
