@@ -20,6 +20,8 @@ const staticServer = (port: number, folder: string, pages: string): WebServer =>
   isStatic: true,
 })
 
+export const wordpressWarning =
+  'WordPress needs a database. Add MySQL, and then a connection to it.'
 const wordpressRoot = '/var/www/html'
 
 const webServers: ReadonlyMap<string, WebServer> = new Map(

@@ -134,6 +134,15 @@ describe('an addition writes', () => {
     expect(fieldOf(appAfter(steps), target, path)).toEqual(value)
   })
 
+  it('resources for a new pod, if its namespace has a quota of them', () => {
+    const metadata = { name: 'compute', namespace: 'default' }
+    const quota = { kind: 'ResourceQuota', metadata, spec: { hard: { 'limits.cpu': '4' } } }
+    const { objects } = offerOf({ ...empty, live: [quota] }, 'pod').plan()
+    expect(objects).toMatchObject([
+      { spec: { containers: [{ resources: { limits: { cpu: '500m' } } }] } },
+    ])
+  })
+
   it('no name that another file or the cluster has', () => {
     const [web, second] = appAfter('web-app, web-app').file as [KubeObject, KubeObject]
     const { objects } = offerOf({ ...empty, otherFiles: [web], live: [second] }, 'web-app').plan()

@@ -3,7 +3,7 @@ import { controller, passwordVariable, secret } from '../builders'
 import { blank, type Draft, type Entry, noted, plain } from '../draft'
 import { listening, repositoryOf } from '../images'
 import type { Survey } from '../survey'
-import { namespaceOfFile, workloadMetadata } from './new-workload'
+import { namespaceOfFile, podSpecOf, workloadMetadata } from './new-workload'
 
 const images = [
   { id: 'redis', label: 'Redis', image: 'redis:7.4' },
@@ -27,7 +27,7 @@ function draftDatabase(survey: Survey, name: string, image: string): Draft {
   })
   const env = family === 'mysql' ? [...required, database] : required
   const container = { name, image, ports: listening(port), env: env.length > 0 ? env : undefined }
-  const deployment = controller('Deployment', metadata, { podSpec: { containers: [container] } })
+  const deployment = controller('Deployment', metadata, { podSpec: podSpecOf(survey, container) })
   return {
     objects: [
       ...required.map(() => noted('The password that the database needs', secret(password))),

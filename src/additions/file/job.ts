@@ -2,7 +2,7 @@ import { cronJob, job } from '../builders'
 import { shell } from '../images'
 import { workloadAddition } from './new-workload'
 
-const task = () => ({ containers: [shell('task', 'echo done')] })
+const container = shell('task', 'echo done')
 
 export const oneOffJob = workloadAddition(
   {
@@ -11,8 +11,9 @@ export const oneOffJob = workloadAddition(
     label: 'A one-off job',
     term: 'Job',
     note: 'Runs a pod until it succeeds',
+    container,
   },
-  (metadata) => job(metadata, task()),
+  job,
 )
 
 export const scheduledJob = workloadAddition(
@@ -22,6 +23,7 @@ export const scheduledJob = workloadAddition(
     label: 'A scheduled job',
     term: 'CronJob',
     note: 'Starts a Job on a schedule',
+    container,
   },
-  (metadata) => cronJob(metadata, task()),
+  cronJob,
 )

@@ -10,11 +10,12 @@ export const worker = workloadAddition(
     label: 'A background worker',
     term: 'Deployment',
     note: 'Keeps a program without a port running',
+    container: shell('worker', endless('working')),
   },
-  (metadata) =>
+  (metadata, podSpec) =>
     controller('Deployment', metadata, {
       replicas: noted('How many pods run', blank(1)),
-      podSpec: { containers: [shell('worker', endless('working'))] },
+      podSpec,
     }),
 )
 
@@ -25,8 +26,9 @@ export const singlePod = workloadAddition(
     label: 'A pod',
     term: 'Pod',
     note: 'One pod, which nothing replaces',
+    container: nginx(),
   },
-  (metadata) => pod(metadata, { containers: [nginx()] }),
+  pod,
 )
 
 export const daemonSet = workloadAddition(
@@ -36,11 +38,9 @@ export const daemonSet = workloadAddition(
     label: 'A pod on every node',
     term: 'DaemonSet',
     note: 'Runs one pod on every node',
+    container: shell('agent', endless('watching')),
   },
-  (metadata) =>
-    controller('DaemonSet', metadata, {
-      podSpec: { containers: [shell('agent', endless('watching'))] },
-    }),
+  (metadata, podSpec) => controller('DaemonSet', metadata, { podSpec }),
 )
 
 export const statefulSet = workloadAddition(
@@ -51,11 +51,12 @@ export const statefulSet = workloadAddition(
     term: 'StatefulSet',
     submenu: 'More',
     note: 'Runs numbered pods that keep their names',
+    container: nginx(),
   },
-  (metadata) =>
+  (metadata, podSpec) =>
     controller('StatefulSet', metadata, {
       serviceName: noted('Its Service, once you add an address', metadata.name),
       replicas: blank(2),
-      podSpec: { containers: [nginx()] },
+      podSpec,
     }),
 )

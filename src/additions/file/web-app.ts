@@ -1,17 +1,14 @@
 import { controller } from '../builders'
 import { blank, type Draft, type Entry, noted, plain, unknown } from '../draft'
-import { listening, nginx } from '../images'
+import { listening, nginx, wordpressWarning } from '../images'
 import type { Survey } from '../survey'
-import { workloadMetadata } from './new-workload'
-
-export const wordpressWarning =
-  'WordPress needs a database. Add MySQL, and then a connection to it.'
+import { podSpecOf, workloadMetadata } from './new-workload'
 
 export function webApps(survey: Survey): readonly Entry[] {
   const draft = (base: string, container: object): Draft => {
     const metadata = workloadMetadata(survey, base)
     const replicas = noted('How many pods run', blank(1))
-    const podSpec = { containers: [container] }
+    const podSpec = podSpecOf(survey, container)
     const deployment = controller('Deployment', metadata, { replicas, podSpec })
     return {
       objects: [noted('Keeps your web app running', deployment)],

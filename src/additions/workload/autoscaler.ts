@@ -49,10 +49,13 @@ export const autoscaler = (survey: Survey, workload: Workload): Entry => ({
     // Each Apply would undo the autoscaler's choice.
     const replicas =
       spec.replicas === undefined ? [] : [{ path: ['spec', 'replicas'], value: undefined }]
+    const { live } = survey.app
+    const hasMetrics = live.some(({ metadata }) => metadata.name.startsWith('metrics-server'))
     return editWorkload(survey, workload, {
       noun: 'an autoscaler',
       edits: [...replicas, ...fillResources(workload, 'requests', ['cpu'])],
       following: [noted('Sets the number of pods by their load', added)],
+      warnings: [!hasMetrics && 'The autoscaler needs metrics-server, which this cluster lacks.'],
     })
   },
 })

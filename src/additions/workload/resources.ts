@@ -22,7 +22,7 @@ const sizes = {
   large: { requests: { cpu: '100m', memory: '512Mi' }, limits: { cpu: '1', memory: '1Gi' } },
 }
 
-function sizeOf(container: Container) {
+export function usualResources(container: Container) {
   const store = findServer([container])?.product
   if (store) return store.family === 'redis' ? sizes.small : sizes.large
   return isStandIn(container) || webServerOf(container)?.isStatic === false
@@ -38,7 +38,7 @@ function isAbove(a: string | number | undefined, b: string): boolean {
 /** Returns the values that a container lacks. A limit also stands for a missing request. */
 function missingValues(container: Container, side: Side, names: readonly Resource[]) {
   const { requests = {}, limits = {} } = container.resources ?? {}
-  const usual = sizeOf(container)[side]
+  const usual = usualResources(container)[side]
   return names
     .filter((name) => !limits[name] && (side === 'limits' || !requests[name]))
     .map((name) => {
