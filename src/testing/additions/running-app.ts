@@ -1,0 +1,94 @@
+// A cluster in which a user applies one file, takes the remedies that Add relies on, and visits the app.
+import { ok } from 'node:assert/strict'
+import { LIVE_KINDS } from '../../additions/offers'
+import type { KubeObject, ResourceRef } from '../../api/object'
+import { apiVersionOf } from '../../api/object'
+import * as resources from '../../api/resources'
+import type { Entry } from '../../lab/diagnosis/diagnosis'
+import { formatDiagnosis } from '../../lab/diagnosis/text'
+import type { ClusterSpec } from '../../lab/spec/spec'
+import { minutes, seconds } from '../../sim/time'
+import { findObstacles } from '../../transfer/remedies/find-obstacles'
+import { appStateOf } from '../fixtures/fix-all'
+import { type Scenario, scenario } from '../scenario/scenario'
+import { workstationAt } from '../workstation/workstation'
+
+const applyLine = 'kubectl apply -f app.yaml'
+const allowedRemedies = [
+  'Run a stand-in',
+  'Install MetalLB',
+  'Install ingress-nginx',
+  'Create class',
+]
+const liveRefs = (Object.values(resources) as ResourceRef[]).filter(({ kind }) =>
+  LIVE_KINDS.includes(kind),
+)
+
+export class RunningApp {
+  readonly cluster: Scenario
+  readonly #remedied = new Set<string>()
+
+  constructor(spec: Partial<ClusterSpec>) {
+    this.cluster = scenario(spec, { freezes: false })
+    this.cluster.boot()
+  }
+
+  liveObjects(): readonly KubeObject[] {
+    return liveRefs
+      .filter(({ group }) => this.cluster.spec.ingress || !group.startsWith('gateway.'))
+      .flatMap((ref) =>
+        this.cluster
+          .list(ref)
+          .map((one) => ({ ...one, apiVersion: apiVersionOf(ref), kind: ref.kind })),
+      )
+  }
+
+  /** Applies the text. `fixed` are the objects that additions have said must be created again. */
+  apply(text: string, fixed: readonly KubeObject[]): void {
+    const user = workstationAt(this.cluster)
+    this.cluster.perform({ type: 'writeFile', path: 'app.yaml', text })
+    if (user.type(applyLine).exitCode === 0) return
+    for (const { kind, metadata } of fixed)
+      this.#run(
+        `kubectl delete ${kind} ${metadata.name} -n ${metadata.namespace} --cascade=foreground`,
+      )
+    this.#run(applyLine)
+  }
+
+  /** Waits until the app's entries are ok, and takes remedies meanwhile. */
+  settle(): void {
+    const { cluster } = this
+    const deadline = cluster.now + minutes(8)
+    for (;;) {
+      cluster.advance(seconds(5))
+      const entries = cluster.cluster.diagnose().entries.filter(({ object }) => object)
+      const open = entries.filter((entry) => !isDone(entry))
+      const hasRemedied = entries.some(({ cause }) => cause) && this.#takeRemedies()
+      if (open.length === 0 && !hasRemedied) return
+      ok(cluster.now < deadline, formatDiagnosis({ entries: open }, cluster.now))
+    }
+  }
+
+  #takeRemedies(): boolean {
+    const remedies = findObstacles(appStateOf(this.cluster)).filter(
+      ({ id, remedy }) => allowedRemedies.includes(remedy?.label ?? '') && !this.#remedied.has(id),
+    )
+    for (const { id, remedy } of remedies) {
+      this.#remedied.add(id)
+      for (const line of remedy?.lines ?? []) this.#run(line)
+    }
+    return remedies.length > 0
+  }
+
+  #run(line: string): void {
+    const { exitCode, stderr } = workstationAt(this.cluster).type(line)
+    ok(exitCode === 0, `${line}: ${stderr}`)
+  }
+
+  expectAnswer(from: string, url: string): void {
+    const { status, error } = this.cluster.request(from, url)
+    ok(status && status < 400, `${url} answers ${from} with ${status} ${error ?? ''}`)
+  }
+}
+
+const isDone = ({ state }: Entry): boolean => state === 'ok'
