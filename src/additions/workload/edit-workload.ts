@@ -8,7 +8,7 @@ import { repositoryOf, wordpressWarning } from '../images'
 import type { Survey } from '../survey'
 import { type Workload, withClaimTemplates, workloadOf } from '../workload'
 
-export interface WorkloadDraft extends Pick<Draft, 'warnings'> {
+interface WorkloadDraft extends Pick<Draft, 'warnings'> {
   /** What it gets, such as `a disk`. */
   readonly noun: string
   readonly edits?: readonly FieldEdit[]
