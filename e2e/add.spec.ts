@@ -1,4 +1,4 @@
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page, test } from '@playwright/test'
 import { axeViolations } from './axe'
 import { Playground } from './page'
 import { TypedShell } from './typed-shell'
@@ -34,6 +34,11 @@ test('an empty tab becomes WordPress, whose database keeps its rows', async ({ p
     await playground.act(page.locator('[data-object="Deployment/wordpress"]'), /^Add/)
     await page.locator('[data-add="service"]').click()
     await expectAdded(page, 'an address to wordpress')
+    // The Secret, which begins with the same line, has moved down with its note.
+    await expect(page.locator('.added-latest', { hasText: 'One name and address' })).toBeVisible()
+    const note = page.locator('.added-note', { hasText: 'The password that the database needs' })
+    const topOf = async (target: Locator) => (await target.boundingBox())?.y ?? Infinity
+    expect(await topOf(note)).toBeGreaterThan(await topOf(page.getByText('- port: 80')))
     await add(page, 'ingress')
     await expectAdded(page, 'an Ingress to wordpress')
   })

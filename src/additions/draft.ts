@@ -36,6 +36,8 @@ export const noted = (text: string, value: unknown): object => new Noted(text, v
 export interface Draft extends Pick<Plan, 'after' | 'summary'> {
   readonly fields?: Plan['fields']
   readonly objects?: readonly object[]
+  /** Whether the blanks of `fields` come before those of `objects`, and so are in view first. */
+  readonly beginsWithFields?: boolean
   readonly warnings?: readonly (string | false | undefined)[]
 }
 
@@ -73,10 +75,13 @@ export function planOf(draft: Draft, fileLength: number): Plan {
       if (mark instanceof Noted) notes.push({ object, path, text: mark.text })
       else places.set(mark, [...(places.get(mark) ?? []), { object, path }])
     })
+  const readFields = () =>
+    (draft.fields ?? []).map((edit) => ({ ...edit, value: read(edit.value, edit) }))
+  const early = draft.beginsWithFields ? readFields() : undefined
   const objects = (draft.objects ?? []).map(
     (object, at) => read(object, { object: fileLength + at, path: [] }) as KubeObject,
   )
-  const fields = (draft.fields ?? []).map((edit) => ({ ...edit, value: read(edit.value, edit) }))
+  const fields = early ?? readFields()
   const blanks = [...places]
     .sort(([a], [b]) => Number(b.isUnknown) - Number(a.isUnknown))
     .map(([{ isUnknown }, own]): Blank => ({ places: own, ...(isUnknown && { isUnknown }) }))

@@ -153,13 +153,17 @@ describe('an addition writes', () => {
 describe('an addition is disabled', () => {
   it.each([
     ['redis, disk Deployment/redis', 'disk Deployment/redis', 'It has a disk already'],
-    ['daemon-set', 'disk DaemonSet/agent', "Pods on every node can't share one disk"],
+    ['daemon-set', 'disk DaemonSet/agent', "Pods on different nodes can't share a disk"],
     [
       'web-app, autoscaler Deployment/web',
       'disk Deployment/web',
-      "An autoscaler's pods can't share one disk",
+      "Pods on different nodes can't share a disk",
     ],
-    ['web-app, disk Deployment/web', 'autoscaler Deployment/web', "More pods can't share its disk"],
+    [
+      'web-app, disk Deployment/web',
+      'autoscaler Deployment/web',
+      "Pods on other nodes can't use its disk",
+    ],
     ['web-app, redis', 'connection Deployment/web', 'nginx calls no database'],
     ['wordpress, redis', 'connection Deployment/wordpress', 'Add MySQL first'],
     [
@@ -167,6 +171,7 @@ describe('an addition is disabled', () => {
       'connection Deployment/worker redis',
       'It is connected already',
     ],
+    ['web-app', 'ingress Deployment/web', 'Add an address first'],
     ['worker', 'service Deployment/worker', 'Its container has no port'],
     ['redis, service Deployment/redis', 'ingress Service/redis', 'It has no port for HTTP'],
     [
@@ -180,7 +185,9 @@ describe('an addition is disabled', () => {
 
   it('for one disk and three replicas, and for an own image without remedies', () => {
     const three = withReplicas(appAfter('web-app'), 3)
-    expect(offerOf(three, 'disk Deployment/web').disabled).toBe("3 pods can't share one disk")
+    expect(offerOf(three, 'disk Deployment/web').disabled).toBe(
+      "3 pods on different nodes can't share a disk",
+    )
     expect(offerOf({ ...empty, hasRemedies: false }, 'own-image').disabled).toBeDefined()
   })
 })
@@ -253,7 +260,7 @@ describe('blanks', () => {
   it('begin with what only the user knows', () => {
     const plan = offerOf(empty, 'own-image').plan()
     const values = plan.blanks.map(({ places }) => valueAt(plan.objects, places[0] as Place))
-    expect(values).toEqual(['your-name/your-image:1.0', 8080, 'my-app', 1])
+    expect(values).toEqual(['you/your-image:1.0', 8080, 'my-app', 1])
     expect(plan.blanks.map(({ isUnknown }) => isUnknown)).toEqual([
       true,
       true,

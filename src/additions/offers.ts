@@ -16,7 +16,7 @@ import { quota } from './namespace/quota'
 import { ingressPath } from './service/ingress'
 import { serviceTypes } from './service/service-type'
 import { Survey } from './survey'
-import { address } from './workload/address'
+import { address, hostNameHint } from './workload/address'
 import { autoscaler } from './workload/autoscaler'
 import { disruptionBudget } from './workload/budget'
 import { configuration } from './workload/configuration'
@@ -49,6 +49,7 @@ const toFile = [
 ]
 const toWorkload = [
   address,
+  hostNameHint,
   configuration,
   disk,
   healthChecks,

@@ -36,7 +36,7 @@ export function webApps(survey: Survey): readonly Entry[] {
       draft: () =>
         draft('my-app', {
           name: 'app',
-          image: noted('Type the name of your image', unknown('your-name/your-image:1.0')),
+          image: noted('Type the name of your image', unknown('you/your-image:1.0')),
           ports: listening(unknown(8080), 'Type the port on which your code listens'),
         }),
     },

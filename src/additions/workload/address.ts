@@ -68,3 +68,10 @@ export const address = (survey: Survey, workload: Workload): Entry => ({
     return editWorkload(survey, workload, { noun: 'an address', edits, following, warnings })
   },
 })
+
+/** A host name is added to a Service. Until a web app has one, its menu shows the way there. */
+export function hostNameHint(survey: Survey, workload: Workload): readonly Entry[] {
+  if (workload.store || refusalOf(survey, workload)) return []
+  const entry = { id: 'ingress', label: 'A host name', term: 'Ingress', kinds: ['Ingress'] }
+  return [{ ...entry, disabled: 'Add an address first', draft: () => ({ summary: '' }) }]
+}

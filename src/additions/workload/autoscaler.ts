@@ -19,7 +19,7 @@ function refusalOf(survey: Survey, workload: Workload): string | false {
       ?.spec?.accessModes?.some((mode) => mode.endsWith('Many'))
   const claims = (spec.volumes ?? []).flatMap((one) => one.persistentVolumeClaim?.claimName ?? [])
   return claims.some(isExclusive)
-    ? "More pods can't share its disk"
+    ? "Pods on other nodes can't use its disk"
     : sharedLabels(survey, workload)
 }
 

@@ -71,6 +71,7 @@ function draftConnection(survey: Survey, caller: Workload, callee: Workload): Dr
     ...draft,
     fields: [...(draft.fields ?? []), ...policy.fields],
     objects: object ? [object] : [],
+    beginsWithFields: true,
     after: callee.index ?? caller.index,
     summary: `${noun} to ${callee.name}`,
   }

@@ -37,7 +37,7 @@ export function mountDisk(workload: Workload, claimName?: Text) {
     noted('Gives the claimed disk to the pod', { name, persistentVolumeClaim: { claimName } })
   const isPicky = store && store.family !== 'redis' && store.family !== 'mongo'
   const subPath = isPicky
-    ? noted("The database refuses the disk's lost+found folder", 'data')
+    ? noted('A subfolder, because the database needs it empty', 'data')
     : undefined
   const mounts = [...mainPath, 'volumeMounts']
   if (old) {
@@ -120,12 +120,11 @@ function refusalOf(survey: Survey, workload: Workload): string | false {
     mountsOf(withClaimTemplates(workload), workload.main).some(({ isLasting }) => isLasting)
   if (hasOther || (data?.volume && !data.volume.emptyDir)) return 'It has a disk already'
   if (kind === 'StatefulSet') return false
-  if (kind === 'DaemonSet') return "Pods on every node can't share one disk"
-  if (survey.referrers('HorizontalPodAutoscaler', object).length > 0)
-    return "An autoscaler's pods can't share one disk"
+  if (kind === 'DaemonSet' || survey.referrers('HorizontalPodAutoscaler', object).length > 0)
+    return "Pods on different nodes can't share a disk"
   const job = kind === 'CronJob' ? (object as CronJob).spec.jobTemplate : (object as Job)
   const count = (object as Deployment).spec.replicas ?? job.spec?.parallelism ?? 1
-  return count > 1 && `${count} pods can't share one disk`
+  return count > 1 && `${count} pods on different nodes can't share a disk`
 }
 
 export const disk = (survey: Survey, workload: Workload): Entry => ({

@@ -32,7 +32,7 @@ it("adds from a card's menu and from the palette, and says why an addition is di
   await page.apply(web(3, 'nginx:1.27'))
   await page.untilReady('web-', 3)
   await page.act(page.get('deployment'), 'Add to web')
-  expect((await entry(page, 'disk')).textContent).toContain("3 pods can't share one disk")
+  expect((await entry(page, 'disk')).textContent).toContain('3 pods on different nodes')
   await page.click(await entry(page, 'resources'))
   await expectNotice(page, 'Added requests and limits to web')
 

@@ -58,7 +58,8 @@ export function writeAddition(
     const written = await queueOf(page).client.write({ text: file.text, locations, plan, places })
     if (!written)
       return showLinesToCopy(session, plan, { objects: file.app.file, reason: 'shared' })
-    if (!(await replaceText(session, file.name, [shownText, written.text]))) return
+    const change = { before: file.text, after: written.text, lines: written.lines }
+    if (!(await replaceText(session, file.name, [shownText, written.text, written.lines]))) return
     const { id } = findTab(page, file.name)!
     if (file.text.trim() === '') {
       if (/^untitled(-\d+)?\.yaml$/.test(file.name))
@@ -80,7 +81,6 @@ export function writeAddition(
       needsInput: plan.blanks[0]?.isUnknown === true,
     }
     addedLinesStore(page).setState({ added })
-    const change = { before: file.text, after: written.text, lines: written.lines }
     const { summary, warning = 'It takes effect at Apply.' } = plan
     notifyDone(session, {
       isEdit: true,

@@ -5,6 +5,7 @@ import type { Session } from '../../session/owners/session'
 import { perPage } from '../../session/owners/stores'
 import { notify } from '../../session/view/ui-state'
 import { findTab, tabsStore } from '../tabs/tabs'
+import type { LineSpan } from '../text/text-editor'
 import { showFile } from './find-manifest'
 
 export const queueOf = perPage(() => ({
@@ -24,7 +25,7 @@ export function enqueue<T>(page: Page, task: () => Promise<T>): Promise<T> {
 export async function replaceText(
   session: Session,
   file: string,
-  [before, after]: readonly [string, string],
+  [before, after, written]: readonly [before: string, after: string, written?: readonly LineSpan[]],
 ): Promise<boolean> {
   const { page } = session
   const editor = await showFile(session, file)
@@ -33,7 +34,7 @@ export async function replaceText(
     notify(page, `${file} has changed meanwhile, so it stays as it is.`, 'bad')
     return false
   }
-  editor.replace(after)
+  editor.replace(after, written)
   // The editor has turned any CRLF into LF.
   tabsStore(page).getState().edit(findTab(page, file)!.id, { text: after })
   const lines = before.split('\n')

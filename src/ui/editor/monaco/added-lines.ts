@@ -1,4 +1,4 @@
-// Tints the lines that Add has written and shows their notes, until they are applied or removed.
+// Tints the lines that Add has written until they are applied. Their notes stay until the next edit after that.
 import type { Page } from '../../session/owners/page'
 import { lastApplyOf } from '../../session/work/last-apply'
 import { addedLinesStore } from '../add/added-state'
@@ -18,6 +18,7 @@ interface Tracked {
   readonly note?: string | undefined
   /** Whether it is the second tint, which sets the latest addition apart. */
   readonly isLatest: boolean
+  readonly isApplied?: true
 }
 
 const trackedOf = new WeakMap<Model, readonly Tracked[]>()
@@ -57,8 +58,10 @@ export function followAdditions(page: Page, editor: Editor, shownTab: () => stri
   }
   editor.onDidChangeModelContent(() =>
     keepOnly(
-      ({ id, version }, model) =>
-        model.getAlternativeVersionId() >= version && !model.getDecorationRange(id)?.isEmpty(),
+      ({ id, version, isApplied }, model) =>
+        !isApplied &&
+        model.getAlternativeVersionId() >= version &&
+        !model.getDecorationRange(id)?.isEmpty(),
     ),
   )
   editor.onDidChangeModel(drawNotes)
@@ -68,7 +71,11 @@ export function followAdditions(page: Page, editor: Editor, shownTab: () => stri
     addedLinesStore(page).subscribe(take),
     lastApply.subscribe(() => {
       visit.end()
-      keepOnly(() => lastApply.get()?.errors !== '')
+      const model = editor.getModel()
+      if (!model || lastApply.get()?.errors !== '') return
+      const applied = trackedOf.get(model)?.map((one): Tracked => ({ ...one, isApplied: true }))
+      trackedOf.set(model, applied ?? [])
+      keepOnly(({ note }) => note !== undefined)
     }),
   ]
   editor.onDidDispose(() => {

@@ -15,7 +15,9 @@ interface BlankVisit {
   end(): void
 }
 
-/** Escape, or leaving a value, ends the visit. */
+const isTouch = () => matchMedia('(pointer: coarse)').matches
+
+/** A click on a value selects it. Escape, or moving to other text, ends the visit. */
 export function visitBlanks(editor: Editor): BlankVisit {
   let blanks: readonly monaco.editor.IEditorDecorationsCollection[] = []
   let current = 0
@@ -31,8 +33,10 @@ export function visitBlanks(editor: Editor): BlankVisit {
     const ranges = blanks[index]?.getRanges() ?? []
     current = index
     editor.setSelections(ranges.map((range) => monaco.Selection.fromRange(range, 0)))
+    editor.revealLineInCenterIfOutsideViewport(ranges[0]!.startLineNumber)
+    // Monaco would scroll to the value's end, and cut off the start of every line.
+    editor.render()
     editor.setScrollLeft(0)
-    editor.revealRangeInCenterIfOutsideViewport(ranges[0]!, monaco.editor.ScrollType.Immediate)
   }
   editor.onKeyDown((event) => {
     const { keyCode, shiftKey, ctrlKey, metaKey } = event
@@ -48,13 +52,19 @@ export function visitBlanks(editor: Editor): BlankVisit {
     }
     editor.trigger('blanks', 'hideSuggestWidget', undefined)
     const next = Math.max(0, current + (shiftKey ? -1 : 1))
-    if (isTab && next < blanks.length) return select(next)
+    // A phone's keyboard has no Tab.
+    if ((isTab || (isEnter && isTouch())) && next < blanks.length) return select(next)
     editor.setPosition(editor.getPosition()!)
     end()
   })
   editor.onDidChangeCursorPosition(({ position, source }) => {
-    const isInside = blanks[current]?.getRanges().some((range) => range.containsPosition(position))
-    if (source !== 'api' && !isInside) end()
+    if (source === 'api') return
+    const index = blanks.findIndex((blank) =>
+      blank.getRanges().some((range) => range.containsPosition(position)),
+    )
+    if (index === current) return
+    if (index >= 0 && source === 'mouse') queueMicrotask(() => select(index))
+    else end()
   })
   editor.onDidChangeModel(end)
   const start = (added: AddedLines) => {
@@ -72,7 +82,7 @@ export function visitBlanks(editor: Editor): BlankVisit {
     if (blanks.length > 0) select(0)
     else editor.setPosition({ lineNumber: added.lines[0]?.first ?? 1, column: 1 })
     // On a touch screen, the keyboard would cover the new lines.
-    if (added.needsInput || !matchMedia('(pointer: coarse)').matches) editor.focus()
+    if (added.needsInput || !isTouch()) editor.focus()
   }
   return { start, end }
 }

@@ -125,9 +125,9 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
     show: (next) => shown.switchTo(next),
     ...cursorMethods(editor),
     text: () => editor.getModel()!.getValue(),
-    replace(text) {
+    replace(text, written) {
       const before = editor.getPosition()
-      replaceText(editor.getModel()!, text)
+      replaceText(editor.getModel()!, text, written)
       if (before) editor.setPosition(editor.getModel()!.validatePosition(before))
     },
     textAroundSelection: () => textAround(editor),

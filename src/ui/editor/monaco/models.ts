@@ -3,6 +3,7 @@ import type { Page } from '../../session/owners/page'
 import { perHome } from '../../session/owners/stores'
 import type { Tab } from '../tabs/tab-storage'
 import { textsBeforeWrite } from '../tabs/tabs'
+import type { LineSpan } from '../text/text-editor'
 import { languageFor, monaco } from './monaco'
 
 type Model = monaco.editor.ITextModel
@@ -53,13 +54,17 @@ export function disposeModelsExcept(page: Page, ids: readonly string[]): void {
 
 /**
  * Replaces a model's text as one step of its undo. Only the characters that differ are edited, so
- * that the cursor, folds and markers elsewhere stay in place.
+ * that the cursor, folds and markers elsewhere stay in place. `written` are lines of `text` that are
+ * known to be new, although an old line may equal them.
  */
-export function replaceText(model: Model, text: string): void {
+export function replaceText(model: Model, text: string, written: readonly LineSpan[] = []): void {
   const [before, after] = [model.getValue(), text.replaceAll('\r\n', '\n')]
   if (before === after) return
   const [oldLines, newLines] = [before.split(/(?<=\n)/), after.split(/(?<=\n)/)]
-  const edits = changesBetween(oldLines, newLines).map(({ first, second }) => {
+  const isWritten = (line: number) =>
+    written.some(({ first, last }) => first <= line && line <= last)
+  const masked = newLines.map((line, at) => (isWritten(at + 1) ? '\0' : line))
+  const edits = changesBetween(oldLines, masked).map(({ first, second }) => {
     const start = model.getOffsetAt({ lineNumber: first[0] + 1, column: 1 })
     const removed = oldLines.slice(...first).join('')
     return narrowEdit(model, start, [removed, newLines.slice(...second).join('')])

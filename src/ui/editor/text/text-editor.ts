@@ -95,9 +95,9 @@ export interface TextEditor {
   selection(): LineSpan | undefined
   /**
    * Replaces the editor's text. In Monaco, unchanged text stays in place and one undo restores the
-   * old text.
+   * old text. `written` are the lines that are known to be new.
    */
-  replace(text: string): void
+  replace(text: string, written?: readonly LineSpan[]): void
   /**
    * Returns the text before and after the selection. Undefined if there are multiple selections.
    */

@@ -12,7 +12,7 @@ const ORDERS = new Map([
   [
     'spec',
     `type clusterIP schedule serviceName replicas strategy updateStrategy completions parallelism
-    backoffLimit minAvailable maxUnavailable selector template jobTemplate volumeClaimTemplates
+    concurrencyPolicy backoffLimit minAvailable maxUnavailable selector template jobTemplate volumeClaimTemplates
     restartPolicy serviceAccountName terminationGracePeriodSeconds securityContext nodeSelector
     affinity topologySpreadConstraints tolerations initContainers containers volumes ports
     ingressClassName tls rules podSelector policyTypes ingress egress
