@@ -172,6 +172,11 @@ describe('an addition is disabled', () => {
       'It is connected already',
     ],
     ['web-app', 'ingress Deployment/web', 'Add an address first'],
+    [
+      'wordpress, worker',
+      'connection Deployment/worker wordpress',
+      'wordpress needs its database first',
+    ],
     ['worker', 'service Deployment/worker', 'Its container has no port'],
     ['redis, service Deployment/redis', 'ingress Service/redis', 'It has no port for HTTP'],
     [

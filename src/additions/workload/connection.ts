@@ -87,6 +87,7 @@ function upstreamOf(survey: Survey, workload: Workload): ReadonlySet<Workload> {
 function refusalOf(survey: Survey, caller: Workload, callee: Workload): string | false {
   if (survey.callersOf(callee).includes(caller)) return 'It is connected already'
   if (Object.keys(callee.selector).length === 0) return `Add an address to ${callee.name} first`
+  if (needsDatabase(survey, callee)) return `${callee.name} needs its database first`
   const login = loginOf(survey, callee)
   if (callee.namespace !== caller.namespace && Object.values(login).some((one) => one?.valueFrom))
     return 'Its password is in another namespace'
