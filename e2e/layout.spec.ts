@@ -49,7 +49,7 @@ test('a first visit shows at most 21 controls, and on a phone it shows the clust
   await page.goto('/')
   await playground.expectNodesReady(6)
   await expect(page.getByTestId('welcome')).toBeVisible()
-  await expect(page.getByTestId('apply-menu')).toBeVisible()
+  await expect(page.getByTestId('add')).toBeVisible()
   await expect(page.getByTestId('strip')).toBeVisible()
   await expect(playground.clock).toHaveAttribute('data-speed', 'auto')
   const names = await controlNames(page)

@@ -1,5 +1,6 @@
 import { ChevronDown, FlaskConical, Package, Play, Plus } from 'lucide-react'
 import type { HomeChart } from '../../lab/inspections/charts'
+import { demoManifest } from '../../lessons/demo/manifest'
 import { Button } from '../base/controls/button'
 import { MenuButton } from '../base/controls/menu-button'
 import { Tip } from '../base/controls/tip'
@@ -14,6 +15,7 @@ import { hidesExplanations, spoilersOf } from '../session/teaching/spoilers'
 import { addMenuStore, useIsAddOffered } from '../session/work/add-menu'
 import type { EditorAction } from './requests'
 import type { Busy } from './run/use-exclusive-run'
+import { tabsStore } from './tabs/tabs'
 import { KIND_NEEDS, type TextKind } from './text/text-kind'
 
 export const APPLY_KEYS = /Mac|iPhone|iPad/.test(navigator.platform) ? '⌘⏎' : 'Ctrl ⏎'
@@ -111,6 +113,8 @@ interface ButtonsProps {
 
 function ApplyMenu({ busy, app, onStart }: ButtonsProps & Pick<Props, 'app'>) {
   const session = useSession()
+  // The first screen has few controls, and its app is applied already.
+  const hasOnlyDemo = tabsStore.use(({ tabs }) => tabs.every(({ text }) => text === demoManifest))
   const entry = (id: EditorAction, label: string) => ({
     id,
     label,
@@ -126,6 +130,7 @@ function ApplyMenu({ busy, app, onStart }: ButtonsProps & Pick<Props, 'app'>) {
     ]),
     [entry('delete', app ? "Delete the app's objects…" : 'Delete these objects…')],
   ]
+  if (hasOnlyDemo) return null
   return (
     <MenuButton
       label="More ways to apply"
