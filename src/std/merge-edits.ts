@@ -70,7 +70,8 @@ export function undoEdit(
       from === to ? one.from < from && to < one.to : one.from <= from && to <= one.to,
     )
   const later = editsOf(original, current).flatMap(lineByLine)
-  return applyEdits(original, [...undone, ...later.filter((edit) => !isWithinUndone(edit))])
+  const kept = later.filter((edit) => !isWithinUndone(edit))
+  return kept.length === 0 ? before : applyEdits(original, [...undone, ...kept])
 }
 
 /** Splits an edit that keeps the number of lines. */

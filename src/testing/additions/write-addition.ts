@@ -79,9 +79,7 @@ export async function writeAddition(before: string, plan: Plan, suffix: string):
   const change = { before, after: written.text, lines: written.lines }
   const filled = fill(written, blanks.map(Boolean), '7')
   equal(undoEdit(change, written.text), before)
-  // An edit of the text may change its line ends.
-  const linesOf = (text = '') => text.trimEnd().split(/\r?\n/)
-  deepStrictEqual(linesOf(undoEdit(change, filled)), linesOf(before))
+  equal(undoEdit(change, filled), before)
   return fill(
     written,
     blanks.map(({ isName }) => isName),
