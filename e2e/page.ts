@@ -216,7 +216,10 @@ export class Playground {
     const editor = this.page.locator('[data-testid="editor"][data-state="ready"]')
     await expect(editor).toBeAttached()
     if (await editor.isHidden()) await this.page.getByTestId('tab').last().click()
-    await editor.locator('.view-lines').click()
+    const lines = editor.locator('.view-lines')
+    // An empty tab has buttons below its first line.
+    const isEmpty = (await lines.textContent())?.trim() === ''
+    await lines.click(isEmpty ? { position: { x: 40, y: 5 } } : {})
     await this.page.keyboard.press('ControlOrMeta+A')
     await this.page.keyboard.press('Delete')
     await this.page.evaluate((text) => {

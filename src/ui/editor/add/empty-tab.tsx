@@ -23,7 +23,7 @@ export default function EmptyTab() {
   return (
     <section
       aria-label="Start a manifest"
-      className="absolute inset-x-0 top-9 z-13 grid max-h-[calc(100%-2.25rem)] gap-2.5 overflow-auto px-4 pb-3 text-[13px]"
+      className="pointer-events-none absolute inset-x-0 top-9 z-13 grid max-h-[calc(100%-2.25rem)] gap-2.5 overflow-auto px-4 pb-3 text-[13px]"
       data-testid="empty-tab"
     >
       <p className="text-muted">Choose a block to start with, or paste a manifest.</p>
@@ -34,7 +34,7 @@ export default function EmptyTab() {
             <button
               key={id}
               type="button"
-              className="btn h-auto flex-col items-start gap-0 py-1 text-left"
+              className="btn pointer-events-auto h-auto flex-col items-start gap-0 py-1 text-left"
               disabled={disabled !== undefined}
               onClick={() => void add(id)}
               data-add={id}
