@@ -1,7 +1,8 @@
 // Why a pod that has a node doesn't get its containers started.
 
 import type { Pod, Secret } from '../../api/generated/core-v1'
-import { isPrivateImage, loginIn } from '../../api/machinery/private-image'
+import { isPrivateImage } from '../../api/machinery/private-image'
+import { loginIn } from '../../api/machinery/pull-login'
 import { machineId, type Verdict } from '../../lab/diagnosis/diagnosis'
 import { shortImage } from '../../lab/explanations/pod-names'
 import { podSpecReferences } from '../references/pod-spec-references'

@@ -1,5 +1,6 @@
 import type { Container, Pod, Secret } from '../../../api/generated/core-v1'
-import { isPrivateImage, type Login, loginIn } from '../../../api/machinery/private-image'
+import { isPrivateImage, type Login } from '../../../api/machinery/private-image'
+import { loginIn } from '../../../api/machinery/pull-login'
 import { SECRETS } from '../../../api/resources'
 import type { Task } from '../../../sim/task'
 import type { PodContext } from '../pod-context'

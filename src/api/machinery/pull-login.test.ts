@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { encodeBase64 } from '../../std/base64'
 import type { Secret } from '../generated/core-v1'
-import { loginIn } from './private-image'
+import { loginIn } from './pull-login'
 
 function secret(server: string, password = 'secret'): Secret {
   const config = JSON.stringify({ auths: { [server]: { username: 'student', password } } })
