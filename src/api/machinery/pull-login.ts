@@ -2,7 +2,6 @@
 import { decodeBase64 } from '../../std/base64'
 import { parseJson } from '../../std/json'
 import { type Fields, isPlainObject } from '../../std/plain-object'
-import { globMatcher } from '../../std/regex/glob'
 import type { Secret } from '../generated/core-v1'
 import { type Login, PRIVATE_REPOSITORY } from './private-image'
 
@@ -27,13 +26,17 @@ const keyOf = (server: string): string =>
     .replace(/^([^/]*)\/v[12]\//, '$1/')
     .replace(/^([^/]*)\/$/, '$1')
 
+/** A URL's host can have no wildcard but `*`, so the engine starts without `std/regex`. */
+const matchesLabel = (glob: string, label: string): boolean =>
+  /^[a-z*]+$/.test(glob) && new RegExp(`^${glob.replace(/\*+/g, '.*')}$`).test(label)
+
 /** The kubelet's `URLsMatch`: each label of the host is a glob, and the path is a prefix. */
 function matchesImage(key: string): boolean {
   const [host = ''] = key.split('/')
   const globs = host.split('.')
   return (
     globs.length === 2 &&
-    ['docker', 'io'].every((label, index) => globMatcher(globs[index]!)(label)) &&
+    ['docker', 'io'].every((label, index) => matchesLabel(globs[index]!, label)) &&
     `/${PRIVATE_REPOSITORY}`.startsWith(key.slice(host.length))
   )
 }
