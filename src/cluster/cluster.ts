@@ -15,7 +15,7 @@ import type {
 } from '../lab/commands/commands'
 import type { Diagnosis } from '../lab/diagnosis/diagnosis'
 import type { DownloadResponse } from '../lab/host/download'
-import type { HelmRequest } from '../lab/inspections/charts'
+import { type HelmRequest, isChartFilesRequest } from '../lab/inspections/charts'
 import { inspectGaps } from '../lab/inspections/gaps'
 import type { HistoryRequest } from '../lab/inspections/history'
 import type {
@@ -551,13 +551,7 @@ export class Cluster {
     if (request.kind === 'files') return this.laptop.homeFiles()
     if (request.kind === 'userObjects') return this.actions.userObjects()
     const { extras, requestLog } = this.#machineDeps
-    if (
-      request.kind === 'charts' ||
-      request.kind === 'fileText' ||
-      request.kind === 'changedFiles' ||
-      request.kind === 'appManifests'
-    )
-      return extras().inspectChartFiles(this.homeDirectory, request)
+    if (isChartFilesRequest(request)) return extras().inspectChartFiles(this.homeDirectory, request)
     if (request.kind === 'recording') {
       const manifests = extras().exportManifests(this.actions.userObjects().objects)
       return { ...request, manifests, commands: this.actions.terminalCommands }

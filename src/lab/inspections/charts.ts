@@ -108,3 +108,6 @@ export type ChartInspection =
   | { readonly kind: 'charts'; readonly charts: readonly HomeChart[] }
   | { readonly kind: 'fileText'; readonly text: string }
   | { readonly kind: 'changedFiles'; readonly files: readonly ChangedFile[] }
+
+export const isChartFilesRequest = (request: { kind: string }): request is ChartFilesRequest =>
+  ['charts', 'fileText', 'changedFiles', 'appManifests'].includes(request.kind)
