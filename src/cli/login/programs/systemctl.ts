@@ -321,8 +321,12 @@ function* reportMissingUnit(call: Call, verb: string, name: string): Task<number
     name === dockerSocket &&
     call.systemd.units().some((unit) => `${unit.name}.socket` === name)
   ) {
-    const text = `Kubarium doesn't simulate systemctl ${verb} for ${name}. Use cri-docker.service.`
-    return yield* fail(call, refusedGap('operand', name, text))
+    const gap = refusedGap(
+      'operand',
+      name,
+      `Kubarium doesn't simulate systemctl ${verb} for ${name}. Use cri-docker.service.`,
+    )
+    return yield* fail(call, gap)
   }
   const service = `${name}.service`
   if (readUnitFiles(call.files, name).length > 0) {
