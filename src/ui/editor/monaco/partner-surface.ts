@@ -1,4 +1,3 @@
-import './partners.css'
 import type { Complete, PartnerSurface, PartnersAt, Word } from '../partners/surface'
 import { SUGGEST_AGAIN } from './completion'
 import { monaco, PLAIN_YAML } from './monaco'
