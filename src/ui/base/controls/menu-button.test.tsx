@@ -37,7 +37,10 @@ it('opens only the last menu that was asked for while its code was loading', asy
   await act(() => userEvent.click(first!))
   await act(() => userEvent.click(second!))
   download.finish()
-  await act(() => vi.dynamicImportSettled())
+  await act(async () => {
+    await import('./menu-list')
+    await vi.dynamicImportSettled()
+  })
   expect(openMenus()).toEqual(['second'])
   await act(() => userEvent.keyboard('{Escape}'))
   expect(openMenus()).toEqual([])
