@@ -140,7 +140,7 @@ it("loads the tab of a workshop's file", () => {
 })
 
 it('loads a closed tab', () => {
-  loadLocalStorageOf('closed-tab')
+  loadLocalStorageOf('e32b0337d')
   expect(closedTabs(pageFixture())).toMatchObject([
     { closedAtMs: 1_799_141_400_000, tab: { name: 'tea.yaml', text: 'leaf: grün\n' } },
   ])
