@@ -23,6 +23,8 @@ it.each([
   ['https://index.docker.io/v1', 'none'],
   ['index.docker.io/kubarium', 'none'],
   ['docker.io/kubarium/private/', 'none'],
+  ['d*c*r.i*', 'valid'],
+  ['d*x*r.io', 'none'],
   ['*.docker.io', 'none'],
   ['*', 'none'],
 ])('the login for %s is %s', (server, login) => {

@@ -27,8 +27,18 @@ const keyOf = (server: string): string =>
     .replace(/^([^/]*)\/$/, '$1')
 
 /** A URL's host can have no wildcard but `*`, so the engine starts without `std/regex`. */
-const matchesLabel = (glob: string, label: string): boolean =>
-  /^[a-z*]+$/.test(glob) && new RegExp(`^${glob.replace(/\*+/g, '.*')}$`).test(label)
+function matchesLabel(glob: string, label: string): boolean {
+  const [first = '', ...others] = glob.split('*')
+  const last = others.pop()
+  if (last === undefined) return glob === label
+  let end = first.length
+  for (const part of others) {
+    const at = label.indexOf(part, end)
+    if (at < 0) return false
+    end = at + part.length
+  }
+  return label.startsWith(first) && label.slice(end).endsWith(last)
+}
 
 /** The kubelet's `URLsMatch`: each label of the host is a glob, and the path is a prefix. */
 function matchesImage(key: string): boolean {
