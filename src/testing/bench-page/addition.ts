@@ -6,6 +6,8 @@ import { deployment, openPage } from './open-page'
 
 const LINE_COUNTS = process.env.KUBARIUM_BENCH_SMALLEST ? [500] : [500, 5000]
 const RUN_COUNT = process.env.KUBARIUM_BENCH_SMALLEST ? 1 : 5
+/** How long the user looks at the menu. */
+const READING_MS = 500
 
 function manifestOf(lineCount: number): string {
   const textOf = (index: number) =>
@@ -29,7 +31,10 @@ const timeAddition = (entry: HTMLElement) =>
 
 async function addAndUndo(page: Page): Promise<number> {
   await page.getByTestId('add').click()
-  const durationMs = await page.locator('[data-add="disk"]').evaluate(timeAddition)
+  const entry = page.locator('[data-add="disk"]')
+  await entry.hover()
+  await page.waitForTimeout(READING_MS)
+  const durationMs = await entry.evaluate(timeAddition)
   await page.keyboard.press('ControlOrMeta+Z')
   await page.locator('.added-line').first().waitFor({ state: 'detached' })
   // The editor reads the restored text again.

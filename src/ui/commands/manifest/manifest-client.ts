@@ -23,6 +23,8 @@ const TIMEOUT_MESSAGE = "Couldn't read the manifest in time. Nothing was changed
  */
 export class ManifestClient {
   #worker: Promise<Worker> | undefined
+  /** Undefined until `#worker` has resolved. With it, a request leaves before the page's next render. */
+  #started: Worker | undefined
   #nextId = 1
   readonly #pending = new Map<number, (result: ManifestReply['result'] | undefined) => void>()
 
@@ -72,6 +74,7 @@ export class ManifestClient {
   close(): void {
     void this.#worker?.then((worker) => worker.terminate())
     this.#worker = undefined
+    this.#started = undefined
     for (const settle of this.#pending.values()) settle(undefined)
     this.#pending.clear()
   }
@@ -82,8 +85,9 @@ export class ManifestClient {
     this.#worker ??= this.#startWorker()
     const starting = this.#worker
     // The timeout begins once the worker's script has arrived.
-    const worker = await starting
+    const worker = this.#started ?? (await starting)
     if (this.#worker !== starting) return undefined
+    this.#started = worker
     const id = this.#nextId
     this.#nextId += 1
     return new Promise((resolve) => {

@@ -12,8 +12,8 @@ import { enqueue, queueOf } from '../edits/replace-text'
 import { shownEditorStore } from '../shown-editor'
 import { activeTab, tabsStore } from '../tabs/tabs'
 import { actionsOf, cursorActions } from './menu-actions'
-import { appOf, readFile } from './read-file'
-import { checkParses, showLinesToCopy, writeAddition } from './write-addition'
+import { appOf, type ReadFile, readFile } from './read-file'
+import { checkParses, showLinesToCopy, startWriting, writeAddition } from './write-addition'
 
 /** The menu Add, above the editor's button or at a card. */
 export default function AddMenu({ request }: { readonly request: AddMenuRequest }) {
@@ -47,11 +47,19 @@ export default function AddMenu({ request }: { readonly request: AddMenuRequest 
   )
 }
 
+/** The worker's first write is several times slower, so it happens while the user reads the menu. */
+function warmUpWriter(session: Session, file: ReadFile): void {
+  const [first] = offersFor(file.app)
+  // The real write reports a worker that can't start.
+  if (first) startWriting(session, file, first.plan()).writing.catch(() => {})
+}
+
 /** Like `actionsAtCard`, it returns none after a notice. */
 async function actionsAtCursor(session: Session): Promise<readonly MenuAction[]> {
   const { page } = session
   const file = await readFile(session, activeTab(tabsStore(page).getState()))
   if (!checkParses(session, file)) return []
+  warmUpWriter(session, file)
   const line = shownEditorStore(page).getState().shown?.editor.cursor().line ?? 1
   return cursorActions(file, line, (offer) => void writeAddition(session, file, offer))
 }
@@ -63,6 +71,7 @@ async function actionsAtCard(session: Session, id: string): Promise<readonly Men
   if (found) {
     const file = await readFile(session, { name: found.file.path, text: found.file.text })
     if (!checkParses(session, file)) return []
+    warmUpWriter(session, file)
     const target = file.app.file.findLastIndex((object) => idOf(object) === id)
     const offers = offersFor(file.app, target)
     return actionsOf(offers, section, (offer) => void writeAddition(session, file, offer))

@@ -41,6 +41,13 @@ export async function showLinesToCopy(
   setDialog(session.page, { kind: 'lines-to-copy', title: `Add ${plan.summary}`, advice, text })
 }
 
+/** Has the worker compute the new text. The file stays as it is. */
+export function startWriting({ page }: Session, { text, drafts }: ReadFile, plan: Plan) {
+  const places = [...plan.notes, ...plan.blanks.flatMap((blank) => blank.places)]
+  const locations = drafts.map(({ place }) => place!)
+  return { places, writing: queueOf(page).client.write({ text, locations, plan, places }) }
+}
+
 /** `shownText` is the tab's text, if that has more than the file's: a word that is being completed. */
 export function writeAddition(
   session: Session,
@@ -50,12 +57,12 @@ export function writeAddition(
 ): Promise<void> {
   const { page } = session
   loadScheduleOf(page).hurry('editor')
+  if (!checkParses(session, file)) return Promise.resolve()
+  const plan = offer.plan()
+  // The worker writes while the page closes the menu.
+  const { places, writing } = startWriting(session, file, plan)
   return enqueue(page, async () => {
-    if (!checkParses(session, file)) return
-    const plan = offer.plan()
-    const places = [...plan.notes, ...plan.blanks.flatMap((blank) => blank.places)]
-    const locations = file.drafts.map(({ place }) => place!)
-    const written = await queueOf(page).client.write({ text: file.text, locations, plan, places })
+    const written = await writing
     if (!written)
       return showLinesToCopy(session, plan, { objects: file.app.file, reason: 'shared' })
     const change = { before: file.text, after: written.text, lines: written.lines }
