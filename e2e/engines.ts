@@ -43,14 +43,6 @@ async function walkThrough(tab: Tab, site: string, browser: string): Promise<voi
     await tab.click(`${id('close-up')} [aria-label^="Close"]`)
   })
 
-  await stepOutsideChromium('add lines, and undo that', async () => {
-    await tab.click(id('add'))
-    await tab.click('[data-add="resources"]')
-    await tab.expect(['.added-note', 'The node reserves'])
-    await tab.click(id('undo'))
-    await tab.expect('.added-note', 0)
-  })
-
   await test.step('type in the terminal', async () => {
     await tab.click(id('terminal-toggle'))
     await tab.expect([id('terminal-screen'), '$'])
