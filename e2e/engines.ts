@@ -38,7 +38,7 @@ async function walkThrough(tab: Tab, site: string, browser: string): Promise<voi
   })
 
   await stepOutsideChromium('open the picture of a line', async () => {
-    await tab.click(id('line-sign'))
+    await tab.click(id('line-sign', '[aria-label*="replicas"]'))
     await tab.expect([`${id('close-up')} [data-lit]`, 'replicas: 2'])
     await tab.click(`${id('close-up')} [aria-label^="Close"]`)
   })
