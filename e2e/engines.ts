@@ -43,6 +43,17 @@ async function walkThrough(tab: Tab, site: string, browser: string): Promise<voi
     await tab.click(`${id('close-up')} [aria-label^="Close"]`)
   })
 
+  await stepOutsideChromium(
+    'add an Ingress to the Service at the cursor, and undo that',
+    async () => {
+      await tab.click(id('add'))
+      await tab.click('[data-add="ingress"]')
+      await tab.expect(['.added-note', 'Lets visitors in'])
+      await tab.click(id('undo'))
+      await tab.expect('.added-note', 0)
+    },
+  )
+
   await test.step('type in the terminal', async () => {
     await tab.click(id('terminal-toggle'))
     await tab.expect([id('terminal-screen'), '$'])

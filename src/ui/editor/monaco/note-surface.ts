@@ -1,4 +1,5 @@
 // An overlay widget whose elements follow their lines through scrolling, folding and edits.
+import { isFocusedByPointer } from '../../base/input/modality'
 import { widthOf } from '../../base/text-width'
 import type { LineSpan, NoteSurface } from '../text/text-editor'
 import { monaco } from './monaco'
@@ -67,7 +68,8 @@ export function createNoteSurface(editor: Editor): NoteSurface {
     const item = (target as Element).closest<HTMLElement>('li, .sign-row')
     const first = item && currentLine(item)
     if (first && item.hasAttribute('data-covered')) unfold({ first })
-    if (first) editor.revealLineInCenterIfOutsideViewport(first)
+    // Scrolling between a press and its release would lose the click.
+    if (first && !isFocusedByPointer()) editor.revealLineInCenterIfOutsideViewport(first)
   })
   editor.onDidBlurEditorText(schedule)
   editor.onDidChangeCursorPosition(({ source, position: { lineNumber } }) => {
