@@ -15,18 +15,18 @@ import { actionsOf, cursorActions } from './menu-actions'
 import { appOf, type ReadFile, readFile } from './read-file'
 import { checkParses, showLinesToCopy, startWriting, writeAddition } from './write-addition'
 
+const close = ({ page }: Session) => addMenuStore(page).setState({ request: undefined })
+
 /** The menu Add, above the editor's button or at a card. */
 export default function AddMenu({ request }: { readonly request: AddMenuRequest }) {
   const session = useSession()
   const [actions, setActions] = useState<readonly MenuAction[]>()
-  const close = () => addMenuStore(session.page).setState({ request: undefined })
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `close` depends only on the session
   useEffect(() => {
     let isOpen = true
     const { id } = request
     void (id ? actionsAtCard(session, id) : actionsAtCursor(session)).then((found) => {
       if (isOpen && found.length > 0) setActions(found)
-      else if (isOpen) close()
+      else if (isOpen) close(session)
     })
     return () => {
       isOpen = false
@@ -40,7 +40,7 @@ export default function AddMenu({ request }: { readonly request: AddMenuRequest 
       at={request}
       opensUp={!request.id}
       onClose={() => {
-        close()
+        close(session)
         request.opener?.focus()
       }}
     />
@@ -54,7 +54,7 @@ function warmUpWriter(session: Session, file: ReadFile): void {
   if (first) startWriting(session, file, first.plan()).writing.catch(() => {})
 }
 
-/** Like `actionsAtCard`, it returns none after a notice. */
+/** Returns no actions if the file can't be read. A notice then says why. */
 async function actionsAtCursor(session: Session): Promise<readonly MenuAction[]> {
   const { page } = session
   const file = await readFile(session, activeTab(tabsStore(page).getState()))

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { web } from '../../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../../testing/page/page'
 import { activeTab, tabsStore } from '../tabs/tabs'
+import { completeKind } from './kind-completions'
 
 const spec = { masters: 1, workers: 1 }
 const tabOf = (page: TestPage) => activeTab(tabsStore(page.owner).getState())
@@ -51,6 +52,27 @@ it('names the line to repair in a file that does not parse', async () => {
   await page.click('add')
   await expectNotice(page, `Repair line 2 of ${tabOf(page).name} first.`)
   expect([page.has('menu'), tabOf(page).text]).toEqual([false, text])
+})
+
+it("doesn't blame a line of a file that has too many documents", async () => {
+  const page = await renderPage({ spec })
+  await page.write('---\na: 1\n'.repeat(501))
+  await page.click('add')
+  await expectNotice(page, 'Nothing was added to')
+})
+
+it("keeps a separator's comment when a kind is completed", async () => {
+  const page = await renderPage({ spec })
+  await page.write(`${web(1, 'nginx:1.27')}--- # The way in\n`)
+  const { name, text } = tabOf(page)
+  const completing = completeKind(
+    page.session,
+    { name, text: `${text}ing` },
+    text.split('\n').length,
+  )
+  void completing.then(([first]) => first?.run?.())
+  await expectNotice(page, 'Added an Ingress to web')
+  expect(tabOf(page).text).toContain('# The way in')
 })
 
 it('is off in a challenge', async () => {

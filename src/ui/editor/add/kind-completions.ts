@@ -44,12 +44,13 @@ export async function completeKind(
     snippet: (isInEmpty ? '' : '---\n') + (await snippetOf(session, skeleton)),
   }))
   if (!isAddOffered(session.page)) return Promise.all(plain)
-  // The addition writes its own separator.
-  const rest = lines.filter((_, at) => at !== line - 1 && !(isInEmpty && at === previous))
+  // The addition writes its own separator, but one with a comment must stay.
+  const isSpare = lines[previous]?.trim() === '---'
+  const rest = lines.filter((_, at) => at !== line - 1 && !(isSpare && at === previous))
   const file = await readFile(session, { name, text: rest.join('\n') })
   const distanceOf = (index: number) => Math.abs(file.drafts[index]!.lines!.last - line)
   const nearest = [...file.drafts.keys()].sort((a, b) => distanceOf(a) - distanceOf(b))
-  const offers = (file.brokenLine ? [] : [...nearest.slice(0, TARGETS_MAX), undefined])
+  const offers = (file.error ? [] : [...nearest.slice(0, TARGETS_MAX), undefined])
     .flatMap((target) => offersFor(file.app, target))
     .filter((offer) => !offer.disabled && nameIn(offer))
   const additions = offers.map((offer) => ({

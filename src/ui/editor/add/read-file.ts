@@ -2,6 +2,7 @@
 import type { App } from '../../../additions/addition'
 import { LIVE_KINDS } from '../../../additions/offers'
 import type { KubeObject } from '../../../api/object'
+import type { ManifestError } from '../../commands/manifest/parse-manifest'
 import { idOf } from '../../kinds/graph/node-id'
 import { graphOf } from '../../kinds/graph/source'
 import { reflectOtherKinds } from '../../session/objects/other-kinds'
@@ -24,8 +25,8 @@ export interface NamedText {
 
 interface Parsed {
   readonly drafts: readonly Draft[]
-  /** The line of the first syntax error. Undefined if the text parses. */
-  readonly brokenLine: number | undefined
+  /** The first error. It has no range if the text is too large, or the worker timed out. */
+  readonly error: ManifestError | undefined
 }
 
 export interface ReadFile extends NamedText, Parsed {
@@ -47,8 +48,9 @@ async function parse(session: Session, { name, text }: NamedText): Promise<Parse
     const reader = { parse: async () => manifest, locate: async () => [] }
     const drafts = await readDrafts(text, { client: reader, defaultNamespace })
     const [error] = manifest.errors
-    const parsed = { key, drafts, brokenLine: error && (error.range?.startLine ?? 1) }
-    parsedCacheOf(session).set(name, parsed)
+    const parsed = { key, drafts, error }
+    // After a timeout, the next try may succeed.
+    if (!error) parsedCacheOf(session).set(name, parsed)
     return parsed
   })
 }
@@ -63,7 +65,7 @@ export async function readFile(session: Session, { name, text }: NamedText): Pro
   const [own, ...others] = await Promise.all(
     [{ name, text }, ...tabs].map((file) => parse(session, file)),
   )
-  const { drafts, brokenLine } = own!
+  const { drafts, error } = own!
   // An app's files needn't have tabs.
   const ofApp = editorLinkOf(session)
     .drafts.get()
@@ -71,7 +73,7 @@ export async function readFile(session: Session, { name, text }: NamedText): Pro
   const otherDrafts = [...ofApp, ...others.flatMap((other) => other.drafts)]
   const otherFiles = [...new Map(otherDrafts.map(({ object }) => [idOf(object), object])).values()]
   const app = appOf(session, { file: drafts.map(({ object }) => object), otherFiles })
-  return { name, text, drafts, brokenLine, app }
+  return { name, text, drafts, error, app }
 }
 
 export function appOf(session: Session, files: Pick<App, 'file' | 'otherFiles'>): App {

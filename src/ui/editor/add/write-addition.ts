@@ -19,11 +19,13 @@ import { rangeOfLine } from '../text/text-editor'
 import { addedLinesStore } from './added-state'
 import type { ReadFile } from './read-file'
 
-/** Returns false, after a notice, if the file has a syntax error. */
-export function checkParses(session: Session, { name, brokenLine }: ReadFile): boolean {
-  if (brokenLine === undefined) return true
-  notify(session.page, `Repair line ${brokenLine} of ${name} first. It isn't valid YAML.`, 'bad')
-  void showFile(session, name).then((editor) => editor?.goTo(rangeOfLine(brokenLine)))
+/** Returns false, after a notice, if the file can't be read. */
+export function checkParses(session: Session, { name, error }: ReadFile): boolean {
+  if (!error) return true
+  const line = error.range?.startLine
+  const advice = line ? `Repair line ${line} of ${name} first.` : `Nothing was added to ${name}.`
+  notify(session.page, `${advice} ${error.message}`, 'bad')
+  if (line) void showFile(session, name).then((editor) => editor?.goTo(rangeOfLine(line)))
   return false
 }
 
