@@ -247,6 +247,11 @@ describe('an addition warns only if its target runs', () => {
   })
 })
 
+it('an autoscaler says that it removes replicas', () => {
+  const { warning } = offerOf(appAfter('web-app'), 'autoscaler Deployment/web').plan()
+  expect(warning).toContain('replicas is removed')
+})
+
 describe('blanks', () => {
   const pathsOf = ({ blanks }: Plan) =>
     blanks.map(({ places }) => places.map(({ object, path }) => `${object} ${path.join('.')}`))

@@ -55,7 +55,11 @@ export const autoscaler = (survey: Survey, workload: Workload): Entry => ({
       noun: 'an autoscaler',
       edits: [...replicas, ...fillResources(workload, 'requests', ['cpu'])],
       following: [noted('Sets the number of pods by their load', added)],
-      warnings: [!hasMetrics && 'The autoscaler needs metrics-server, which this cluster lacks.'],
+      warnings: [
+        replicas.length > 0 &&
+          'The line replicas is removed, because the autoscaler sets that now.',
+        !hasMetrics && 'The autoscaler needs metrics-server, which this cluster lacks.',
+      ],
     })
   },
 })
