@@ -26,7 +26,7 @@ type Outcome = readonly [fate: Fate, wait?: WaitType, until?: Micros | undefined
 
 /** `trouble` is the verdict of the pod's node. The caller adds up the figures of several pods. */
 export function lostPodVerdict(context: DiagnosisContext, pod: Pod, trouble: Verdict): Verdict {
-  // Nothing is wrong with the pod's own machine, and chance decides what gets through.
+  // The pod's machine is healthy, and some of its heartbeats still reach the slow control plane.
   if (trouble.cause?.type === 'slowControlPlane') return trouble
   const machine = pod.spec.nodeName ?? ''
   const [fate, wait, until] = outcomeOf(context, pod, trouble)

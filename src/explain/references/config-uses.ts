@@ -115,7 +115,7 @@ function expand(
   })
 }
 
-/** Of a whole source's keys, which share one `source` object, it returns only the first. */
+/** Returns the entries' origins. A source that is used as a whole counts once, by its first key. */
 function originsOf(entries: readonly Entry[]): readonly Origin[] {
   const origins = entries.map(({ origin }) => origin)
   const groups = groupBy(origins, (one) => (one.type === 'key' && !one.isNamed ? one.source : one))

@@ -30,7 +30,7 @@ export function usePartners(editor: TextEditor | undefined, drafts: readonly Dra
   useEffect(() => {
     if (!surface) return
     const client = new ManifestClient()
-    const surroundings = () => {
+    const readContext = () => {
       const { tabs, active } = tabsStore(session.page).getState()
       const others = tabs.filter((tab) => tab.id !== active && textKind(tab) === 'manifest')
       return {
@@ -39,7 +39,7 @@ export function usePartners(editor: TextEditor | undefined, drafts: readonly Dra
         defaultNamespace: kubectlNamespace(session),
       }
     }
-    const stop = surface.complete(valueCompleter(client, surroundings))
+    const stop = surface.complete(valueCompleter(client, readContext))
     return () => {
       stop()
       client.close()

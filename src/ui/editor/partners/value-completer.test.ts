@@ -31,7 +31,7 @@ const live = [
   liveObject('StorageClass', 'standard'),
   liveObject('IngressClass', 'nginx'),
 ]
-const surroundings = () => ({ otherTexts: [otherTab], live, defaultNamespace: 'default' })
+const readContext = () => ({ otherTexts: [otherTab], live, defaultNamespace: 'default' })
 
 const spec = (kind: string, lines: string, apiVersion = 'v1') =>
   `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: {name: new}\nspec:\n  ${lines}`
@@ -41,7 +41,7 @@ const variable = (source: string) =>
 const ingress = (lines: string) => spec('Ingress', lines, 'networking.k8s.io/v1')
 
 /** Completes at `|`, or else at the end. */
-function complete(marked: string, completer = valueCompleter({ parse }, surroundings)) {
+function complete(marked: string, completer = valueCompleter({ parse }, readContext)) {
   const before = marked.split('|')[0]!.split('\n')
   return completer(marked.replace('|', ''), {
     line: before.length,
@@ -97,7 +97,7 @@ it.each([
 
 it('replaces the whole word inside its quotes, and parses only the document that changed', async () => {
   const client = { parse: vi.fn(parse) }
-  const completer = valueCompleter(client, surroundings)
+  const completer = valueCompleter(client, readContext)
   await complete(container('image: '), completer)
   client.parse.mockClear()
   expect(await complete(spec('Service', 'selector: {version: "|2"}'), completer)).toEqual({

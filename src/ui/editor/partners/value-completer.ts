@@ -10,7 +10,7 @@ import { decodeObject } from '../drafts/read-drafts'
 import type { Complete, Position } from './surface'
 import { valuesFor } from './values'
 
-interface Surroundings {
+interface CompletionContext {
   /** The texts of the other manifest tabs. */
   readonly otherTexts: readonly string[]
   readonly live: readonly KubeObject[]
@@ -26,7 +26,7 @@ const SEPARATOR = /^---(?=\s|$)/m
 /** Returns a completer that parses a document again only after it has changed. */
 export function valueCompleter(
   client: Pick<ManifestClient, 'parse'>,
-  surroundings: () => Surroundings,
+  readContext: () => CompletionContext,
 ): Complete {
   /** The objects by their document's text. It holds the documents of the latest request. */
   let objectsCache = new Map<string, Promise<readonly KubeObject[]>>()
@@ -39,7 +39,7 @@ export function valueCompleter(
   return async (text, position) => {
     const marked = markWord(text, position)
     if (!marked) return undefined
-    const { otherTexts, live, defaultNamespace } = surroundings()
+    const { otherTexts, live, defaultNamespace } = readContext()
     const documents = [marked.text, ...otherTexts].flatMap((one) => one.split(SEPARATOR))
     objectsCache = new Map(documents.map((one) => [one, objectsCache.get(one) ?? read(one)]))
     const written = (await Promise.all(objectsCache.values())).flat().map((object) => {

@@ -38,7 +38,7 @@ function lineBelow(text: string, entry: Entry): number {
   return below
 }
 
-/** Writes an entry anew. It keeps the spelling of its key, and the comment on the key's line. */
+/** Replaces an entry. It keeps the spelling of its key, and the comment on the key's line. */
 export function replaceInBlock(text: string, entry: Entry, lines: readonly string[]): Splice {
   const { parent, index } = entry
   const [start, end] = [entryStart(text, entry), entryEnd(text, entry)]
