@@ -11,7 +11,7 @@ import { capitalize, formatCount } from '../../lab/explanations/words'
 import { quorumOf } from '../../lab/quorum'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import { type Micros, seconds } from '../../sim/time'
-import { evictionTime } from '../diagnosis/eviction'
+import { evictionTime } from '../diagnosis/pods/eviction'
 import type { Context } from './context'
 import { itsPods, namesOrCount } from './narrator'
 

@@ -10,8 +10,8 @@ import { type Cause, wordsOf } from '../../lab/diagnosis/causes'
 import type { Forecast } from '../../lab/explanations/caption'
 import { shortImage } from '../../lab/explanations/pod-names'
 import { type Micros, seconds } from '../../sim/time'
-import { missingProgram, pullCause } from '../diagnosis/container-errors'
-import { readVerdict } from '../diagnosis/scheduler-verdict'
+import { missingProgram, pullCause } from '../diagnosis/containers/container-errors'
+import { readVerdict } from '../diagnosis/pods/scheduler-verdict'
 import type { Context, ProbeFailure } from './context'
 
 /** How long a running container may fail its readiness probe, after its initial delay. */

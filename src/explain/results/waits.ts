@@ -13,7 +13,7 @@ import type { PhaseName } from '../../lab/diagnosis/phases'
 import type { NamedWait } from '../../lab/explanations/result'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
 import type { Micros } from '../../sim/time'
-import { podContainers } from '../diagnosis/containers'
+import { podContainers } from '../diagnosis/containers/containers'
 import type { Facts } from '../diagnosis/facts'
 import { workloadOf } from '../effects/cause-search'
 

@@ -238,7 +238,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the diagnosis overlooks an endpoint without power',
-    file: 'explain/diagnosis/endpoints.ts',
+    file: 'explain/diagnosis/network/endpoints.ts',
     replace: '!isAlive(machinery, backend)',
     by: 'false',
     suite: diagnosis,
@@ -247,7 +247,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the diagnosis takes a booting machine for stuck',
-    file: 'explain/diagnosis/machines.ts',
+    file: 'explain/diagnosis/machines/machines.ts',
     replace: "if (power === 'booting') return { ...waiting(",
     by: "if (power === 'booting') return { ...((cause: Cause) => stuck(cause))(",
     suite: diagnosis,
@@ -256,7 +256,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "the diagnosis blames a container's command for its image",
-    file: 'explain/diagnosis/starting-pods.ts',
+    file: 'explain/diagnosis/pods/starting-pods.ts',
     replace: "at(mayPull ? 'image' : 'imagePullPolicy')",
     by: "at('command')",
     suite: diagnosis,

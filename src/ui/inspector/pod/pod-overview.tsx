@@ -1,5 +1,5 @@
 import type { Pod } from '../../../api/generated/core-v1'
-import { readVerdict } from '../../../explain/diagnosis/scheduler-verdict'
+import { readVerdict } from '../../../explain/diagnosis/pods/scheduler-verdict'
 import type { PodInspection } from '../../../lab/inspections/inspection'
 import { clockText, countdownText } from '../../base/time'
 import { viewsOf } from '../../kinds/cluster/views'

@@ -1,6 +1,6 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { keyOf } from '../../../api/object'
-import { readVerdict } from '../../../explain/diagnosis/scheduler-verdict'
+import { readVerdict } from '../../../explain/diagnosis/pods/scheduler-verdict'
 import { podView } from './state'
 
 interface WaitingReasons {

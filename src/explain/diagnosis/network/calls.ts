@@ -1,0 +1,155 @@
+// The Services that a container is known to call, and whether those calls can work.
+
+import type { Container, Service } from '../../../api/generated/core-v1'
+import type { KubeObject } from '../../../api/object'
+import { callsAnnotation } from '../../../lab/calls/annotation'
+import type { Call, CallSource } from '../../../lab/calls/call'
+import { findCalls } from '../../../lab/calls/find-calls'
+import { isStandIn } from '../../../lab/calls/stand-in-images'
+import type { Source, Verdict } from '../../../lab/diagnosis/diagnosis'
+import type { Micros } from '../../../sim/time'
+import { missingObject } from '../broken-references'
+import { commandLineOf, mountedFiles, type PodContainer } from '../containers/containers'
+import { callerOf, variableSource } from '../containers/variables'
+import type { DiagnosisContext } from '../context'
+import type { ObjectStore } from '../object-store'
+import { inherit, stuck, worst } from '../verdict'
+import { serverCallVerdict } from './failed-calls'
+import { readySince } from './ready-since'
+
+/**
+ * The calls of each container's spec, with the lists of objects that they were found in. Keyed weakly,
+ * because a search takes about a millisecond, and its inputs rarely change.
+ */
+const callsCache = new WeakMap<Container, { lists: readonly unknown[]; calls: readonly Call[] }>()
+
+/** Matches the commands with which scripts wait for a host, and captures its name. */
+const hostCheck =
+  /\b(?:nslookup|getent hosts|nc(?: -\w+(?: \d+)?)*|pg_isready -h|ping(?: -c ?\d+)?) ([a-z][a-z\d-]*)(\.\S*)?/g
+
+/** Returns the calls without which a container doesn't work. */
+export function requiredCalls(
+  { objects }: DiagnosisContext,
+  container: PodContainer,
+): readonly Call[] {
+  const { spec } = container
+  const services = objects.list<Service>('Service')
+  const lists = [services, objects.list('ConfigMap'), objects.list('Secret')]
+  const cached = callsCache.get(spec)
+  if (cached?.lists.every((list, index) => list === lists[index])) return cached.calls
+  const found = findCalls(callerOf(objects, container), services).filter(
+    ({ isOptional, target }) => !isOptional && target.type !== 'not simulated',
+  )
+  const isNew = (call: Call) => !found.some(({ host }) => host.split('.')[0] === call.host)
+  const calls = [
+    ...found,
+    ...[...checkedHosts(objects, container), ...namedServices(objects, container)].filter(isNew),
+  ]
+  callsCache.set(spec, { lists, calls })
+  return calls
+}
+
+function callTo(
+  objects: ObjectStore,
+  { namespace, name }: { namespace: string; name: string },
+  source: Pick<Extract<CallSource, { path: unknown }>, 'path' | 'from'>,
+): Call {
+  const type = objects.get('Service', `${namespace}/${name}`) ? 'service' : 'missing'
+  const target = { type, namespace, name } as const
+  return {
+    host: name,
+    port: undefined,
+    isOptional: false,
+    target,
+    source: { type: 'file', name: '', line: undefined, ...source },
+  }
+}
+
+/** Returns the Services that a container's script waits for. */
+function checkedHosts(objects: ObjectStore, { pod, spec }: PodContainer): readonly Call[] {
+  const { namespace = 'default' } = pod.metadata
+  return [...commandLineOf(spec).matchAll(hostCheck)].flatMap(([, name = '', rest]) => {
+    const isLocal = !rest || rest.startsWith('.$') || rest.startsWith(`.${namespace}`)
+    const path = [spec.args ? 'args' : 'command']
+    return isLocal && name !== 'localhost' ? callTo(objects, { namespace, name }, { path }) : []
+  })
+}
+
+/** Returns the existing Services whose full names are in the files of a program that isn't guessed. */
+function namedServices(objects: ObjectStore, container: PodContainer): readonly Call[] {
+  return (isStandIn(container.spec) ? [] : mountedFiles(objects, container))
+    .flatMap(({ map, key, text }) =>
+      Array.from(
+        text.matchAll(/\b([a-z][a-z\d-]*)\.([a-z][a-z\d-]*)\.svc\b/g),
+        ([, name = '', namespace = '']) =>
+          callTo(
+            objects,
+            { namespace, name },
+            { path: [], from: { kind: 'ConfigMap', name: map.metadata.name, key } },
+          ),
+      ),
+    )
+    .filter(({ target }) => target.type === 'service')
+}
+
+/** Undefined if the call's Service doesn't exist. */
+export function serviceOf({ objects }: DiagnosisContext, { target }: Call): Service | undefined {
+  return 'name' in target ? objects.get('Service', `${target.namespace}/${target.name}`) : undefined
+}
+
+function callSource(context: DiagnosisContext, container: PodContainer, { source }: Call): Source {
+  const { pod, path } = container
+  if (source.type === 'annotation') {
+    return context.podSource(pod, ['metadata', 'annotations', callsAnnotation])
+  }
+  if (source.type === 'demo') return context.podSource(pod, [...path, 'image'])
+  return variableSource(context, container, source)
+}
+
+/** Finds a call to a Service or a port that doesn't exist. Undefined if there is none. */
+export function brokenCallVerdict(
+  context: DiagnosisContext,
+  container: PodContainer,
+): Verdict | undefined {
+  if (!context.isListed('Service', container.pod.metadata.namespace)) return undefined
+  const call = requiredCalls(context, container).find(({ target }) => target.type !== 'service')
+  if (!call || !('name' in call.target)) return undefined
+  const service = serviceOf(context, call)
+  const source = callSource(context, container, call)
+  if (!service) return stuck(missingObject(context, 'Service', call.target.name), source)
+  const others = (service.spec.ports ?? []).map(({ port }) => String(port))
+  const owner = `Service ${call.target.name}`
+  return stuck(
+    { type: 'missingPart', owner, noun: 'port', value: String(call.port), others },
+    source,
+  )
+}
+
+export const dnsService = ({ objects }: DiagnosisContext): KubeObject | undefined =>
+  objects.get('Service', 'kube-system/kube-dns')
+
+/** Returns why something that a failing container calls doesn't work. Undefined if all of it does. */
+export function dependencyVerdict(
+  context: DiagnosisContext,
+  container: PodContainer,
+): Verdict | undefined {
+  const services = requiredCalls(context, container).flatMap(
+    (call) => serviceOf(context, call) ?? [],
+  )
+  const dns = services.length > 0 ? dnsService(context) : undefined
+  return worst(
+    [
+      serverCallVerdict(context, container),
+      brokenCallVerdict(context, container),
+      ...services.map((service) => context.inheritFrom(service)),
+      dns && inherit(context.verdictOf(dns), 'dns'),
+    ].map((verdict) => !verdict?.isPartial && verdict),
+  )
+}
+
+/** Returns since when all Services that a container calls have had their present pods, or -Infinity. */
+export function dependenciesReadyAt(context: DiagnosisContext, container: PodContainer): Micros {
+  const called = requiredCalls(context, container).flatMap((call) => serviceOf(context, call) ?? [])
+  const dns = called.length > 0 ? dnsService(context) : undefined
+  return Math.max(...[...called, ...(dns ? [dns] : [])].map((one) => readySince(context, one)))
+}

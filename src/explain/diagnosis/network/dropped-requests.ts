@@ -1,0 +1,42 @@
+// The NetworkPolicies that have dropped a request in the last minute, which may be what they are for.
+
+import type { Pod } from '../../../api/generated/core-v1'
+import type { NetworkPolicy } from '../../../api/generated/networking-v1'
+import { type KubeObject, splitKey } from '../../../api/object'
+import type { Verdict } from '../../../lab/diagnosis/diagnosis'
+import type { DiagnosisContext } from '../context'
+import type { PolicyBlock } from '../facts'
+import { fieldSource, remark } from '../verdict'
+
+/** Beside a policy that denies everything, the one with rules was meant to allow the call. */
+export function blockingPolicy(
+  { objects }: DiagnosisContext,
+  { direction, policies }: PolicyBlock,
+): NetworkPolicy | undefined {
+  const found = policies.flatMap((key) => objects.get<NetworkPolicy>('NetworkPolicy', key) ?? [])
+  return found.find(({ spec }) => spec?.[direction]?.length) ?? found[0]
+}
+
+/** Returns a remark for each workload that a policy isolates, or for the other end if that pod is gone. */
+export function dropRemarks(context: DiagnosisContext): ReadonlyMap<KubeObject, Verdict> {
+  const { objects, machinery } = context
+  const remarks = new Map<KubeObject, Verdict>()
+  const requests = (objects.list('NetworkPolicy')[0] && machinery?.requests()) || []
+  const drops = requests.filter(({ policies }) => policies).sort((a, b) => a.lastAt - b.lastAt)
+  for (const { route, policies = [], direction = 'ingress', lastAt } of drops) {
+    const policy = blockingPolicy(context, { direction, policies })
+    if (!policy) continue
+    const callerKey = route.caller.replace(/^pod\//, '')
+    const pods = [callerKey, route.pod ?? ''].map((key) => objects.get<Pod>('Pod', key))
+    // Another policy or label may allow the next request.
+    const inputs = [...pods, ...objects.listIn('NetworkPolicy', policy.metadata.namespace)]
+    if (inputs.some((one) => one && context.writtenAt(one) > lastAt)) continue
+    const [from, to] = pods.map((pod) => pod && context.workloadOf(pod))
+    const subject = direction === 'ingress' ? (to ?? from) : (from ?? to)
+    const caller = from?.metadata.name ?? splitKey(callerKey).name
+    const target = route.service ? splitKey(route.service).name : to?.metadata.name
+    const cause = { type: 'policyDropped', policy: policy.metadata.name, caller, target } as const
+    if (subject) remarks.set(subject, remark(cause, fieldSource(policy, ['spec', direction])))
+  }
+  return remarks
+}

@@ -1,0 +1,109 @@
+// Finds the NetworkPolicies that keep a known caller from a Service.
+
+import type { Pod, Service, ServicePort } from '../../../api/generated/core-v1'
+import { isReady } from '../../../api/machinery/conditions'
+import { isPodActive } from '../../../api/machinery/pod-phase'
+import { keyOf } from '../../../api/object'
+import { isStandIn } from '../../../lab/calls/stand-in-images'
+import type { Verdict } from '../../../lab/diagnosis/diagnosis'
+import { INGRESS_NAMESPACE, isSystemNamespace } from '../../../lab/spec/system-namespaces'
+import { groupBy } from '../../../std/group-by'
+import { referencesOf } from '../../references/references'
+import { isRequired } from '../broken-references'
+import { podContainers } from '../containers/containers'
+import type { DiagnosisContext } from '../context'
+import type { PolicyBlock } from '../facts'
+import { fieldSource, stuck } from '../verdict'
+import { workloadsOf } from '../workloads/workload-list'
+import { dnsService, requiredCalls, serviceOf } from './calls'
+import { blockingPolicy } from './dropped-requests'
+import { type Backend, backendsOf } from './endpoints'
+
+interface Caller {
+  readonly pod: Pod
+  /** The key of the Service that it calls. */
+  readonly service: string
+  /** The number or the name of the Service's port. Undefined if it may be any. */
+  readonly port: number | string | undefined
+  readonly usesDns: boolean
+  readonly isGuess: boolean
+}
+
+/** Returns one pod of each workload that calls a Service, and the ingress controller, by Service. */
+export function callersOf(context: DiagnosisContext): ReadonlyMap<string, readonly Caller[]> {
+  const { objects } = context
+  const apps = context
+    .once(workloadsOf)
+    .filter(({ metadata }) => !isSystemNamespace(metadata.namespace))
+    .flatMap(
+      (workload) =>
+        objects.podsOf(workload).find((pod) => isPodActive(pod) && pod.status?.podIP) ?? [],
+    )
+    .flatMap(podContainers)
+    .filter(
+      ({ spec, isInit, status }) =>
+        (!isInit || !status?.ready) && (context.machinery?.makesCalls || !isStandIn(spec)),
+    )
+    .flatMap((container) =>
+      requiredCalls(context, container).flatMap((call) => {
+        const service = serviceOf(context, call)
+        const isGuess = call.source.type !== 'annotation' && isStandIn(container.spec)
+        return service
+          ? { pod: container.pod, service: keyOf(service), port: call.port, usesDns: true, isGuess }
+          : []
+      }),
+    )
+  const controller = objects.listIn<Pod>('Pod', INGRESS_NAMESPACE).find(isReady)
+  const routed = objects.list('Ingress').flatMap((ingress) =>
+    [...referencesOf(ingress)].filter(isRequired).flatMap(({ type, name, parts }) => {
+      const service = `${ingress.metadata.namespace}/${name}`
+      const caller = { service, port: parts?.[0]?.value, usesDns: false, isGuess: false }
+      return controller && type === 'Service' ? { pod: controller, ...caller } : []
+    }),
+  )
+  return groupBy([...apps, ...routed], ({ service }) => service)
+}
+
+/** Undefined unless a policy blocks a known caller of a Service's port, or that caller's DNS lookup. */
+export function policyVerdict(
+  context: DiagnosisContext,
+  service: Service,
+  { port, backend }: { readonly port: ServicePort; readonly backend: Backend },
+): Verdict | undefined {
+  const { machinery, objects } = context
+  if (!machinery || !backend.pod || objects.list('NetworkPolicy').length === 0) return undefined
+  const dns = dnsService(context) as Service | undefined
+  const [resolver] = dns
+    ? backendsOf(context, dns, { port: undefined, slices: objects.slicesOf(dns) })
+    : []
+  for (const caller of context.once(callersOf).get(keyOf(service)) ?? []) {
+    if (caller.port !== undefined && caller.port !== port.port && caller.port !== port.name)
+      continue
+    const lookup =
+      caller.usesDns && resolver?.pod && machinery.policyBlock(caller.pod, resolver.pod, 53, 'UDP')
+    if (lookup) return blockVerdict(context, caller, { block: lookup, target: 'DNS' })
+    const block = machinery.policyBlock(
+      caller.pod,
+      backend.pod,
+      backend.targetPort ?? 0,
+      port.protocol ?? 'TCP',
+    )
+    if (block) return blockVerdict(context, caller, { block, target: service.metadata.name })
+  }
+  return undefined
+}
+
+function blockVerdict(
+  context: DiagnosisContext,
+  { pod, isGuess }: Caller,
+  { block, target }: { block: PolicyBlock; target: string },
+): Verdict | undefined {
+  const policy = blockingPolicy(context, block)
+  if (!policy) return undefined
+  const caller = context.workloadOf(pod).metadata.name
+  const cause = { type: 'policyBlocks', policy: policy.metadata.name, caller, target } as const
+  return {
+    ...stuck(cause, fieldSource(policy, ['spec', block.direction])),
+    ...(isGuess && { isGuess }),
+  }
+}

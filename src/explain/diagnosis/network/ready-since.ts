@@ -1,0 +1,20 @@
+import type { Pod } from '../../../api/generated/core-v1'
+import { isReady, readyCondition } from '../../../api/machinery/conditions'
+import type { KubeObject } from '../../../api/object'
+import type { Micros } from '../../../sim/time'
+import type { DiagnosisContext } from '../context'
+
+/** Returns since when a Service has had its present spec, and a ready pod if it has one. */
+export function readySince(context: DiagnosisContext, service: KubeObject): Micros {
+  const { objects } = context
+  const since = objects
+    .slicesOf(service)
+    .flatMap(({ endpoints }) => endpoints ?? [])
+    .map(({ targetRef }) => objects.get<Pod>('Pod', `${targetRef?.namespace}/${targetRef?.name}`))
+    .filter(isReady)
+    .map((pod) => context.timeOf(readyCondition(pod)?.lastTransitionTime))
+  return Math.max(
+    context.writtenAt(service),
+    since.length > 0 ? Math.min(...since) : Number.NEGATIVE_INFINITY,
+  )
+}

@@ -1,0 +1,86 @@
+// Whether an Ingress or a route of the Gateway API leads to Services that work.
+
+import type { HTTPRoute } from '../../../api/generated/gateway-v1'
+import type { Ingress } from '../../../api/generated/networking-v1'
+import type { KubeObject } from '../../../api/object'
+import type { Verdict } from '../../../lab/diagnosis/diagnosis'
+import { INGRESS_NAMESPACE } from '../../../lab/spec/system-namespaces'
+import { referencesOf } from '../../references/references'
+import { brokenReference, isRequired, missingObject, targetOf } from '../broken-references'
+import type { DiagnosisContext } from '../context'
+import { fieldSource, ok, remark, stuck, worst } from '../verdict'
+
+export function routeVerdict(context: DiagnosisContext, route: KubeObject): Verdict {
+  const isIngress = route.kind === 'Ingress'
+  // cert-manager creates the Secret, and until then the controller serves its own certificate.
+  const getsCertificate = Object.keys(route.metadata.annotations ?? {}).some((key) =>
+    key.startsWith('cert-manager.io/'),
+  )
+  const references = [...referencesOf(route)]
+    .filter(isRequired)
+    .filter(({ type }) =>
+      type === 'Secret' ? !getsCertificate : type === 'Service' || type === 'Gateway',
+    )
+  const broken = references.flatMap((reference) => brokenReference(context, route, reference) ?? [])
+  const services = references.flatMap(
+    (one) => (one.type === 'Service' && targetOf(context, route, one)) || [],
+  )
+  const classKind = isIngress ? 'IngressClass' : 'GatewayClass'
+  const hasController = !context.isListed(classKind) || context.objects.list(classKind).length > 0
+  const own = isIngress
+    ? classVerdict(context, route as Ingress)
+    : parentVerdict(route as HTTPRoute)
+  const verdict = worst([
+    ...broken.map(({ cause, path }) => stuck(cause, fieldSource(route, path))),
+    hasController && own,
+    ...services.map((service) => context.inheritFrom(service)),
+  ])
+  const what = isIngress ? 'ingress controller' : 'Gateway controller'
+  const hasAddOn = isIngress && context.machinery?.installer === 'minikube'
+  const command = hasAddOn ? 'minikube addons enable ingress' : undefined
+  return verdict ?? (hasController ? ok : remark({ type: 'notInstalled', what, command }))
+}
+
+function classVerdict(context: DiagnosisContext, ingress: Ingress): Verdict | undefined {
+  const { objects, machinery } = context
+  if (!context.isListed('IngressClass')) return undefined
+  const annotation = ['metadata', 'annotations', 'kubernetes.io/ingress.class']
+  const name = ingress.spec?.ingressClassName ?? ingress.metadata.annotations?.[annotation[2]!]
+  const source = fieldSource(ingress, ['spec', 'ingressClassName'], annotation)
+  const hasAddress = !!ingress.status?.loadBalancer?.ingress?.length
+  const controller = objects.get('Deployment', `${INGRESS_NAMESPACE}/ingress-nginx-controller`)
+  if (
+    name === undefined &&
+    !hasAddress &&
+    !JSON.stringify(controller ?? '').includes('without-class')
+  ) {
+    // Another controller of a real cluster may serve such an Ingress.
+    return machinery ? stuck({ type: 'noIngressClass' }, source) : undefined
+  }
+  if (name && !objects.get('IngressClass', name) && (machinery || !hasAddress)) {
+    return stuck(missingObject(context, 'IngressClass', name), source)
+  }
+  const entrance = objects.get('Service', `${INGRESS_NAMESPACE}/ingress-nginx-controller`)
+  return entrance && context.inheritFrom(entrance)
+}
+
+function parentVerdict(route: HTTPRoute): Verdict | undefined {
+  for (const { conditions = [] } of route.status?.parents ?? []) {
+    const failed = conditions.find(
+      ({ status, reason, observedGeneration }) =>
+        status === 'False' &&
+        reason !== 'BackendNotFound' &&
+        observedGeneration === route.metadata.generation,
+    )
+    if (!failed) continue
+    const field =
+      failed.reason === 'NoMatchingListenerHostname'
+        ? 'hostnames'
+        : failed.type === 'Accepted'
+          ? 'parentRefs'
+          : 'rules'
+    const message = failed.message || failed.reason
+    return stuck({ type: 'routeRejected', message }, fieldSource(route, ['spec', field]), message)
+  }
+  return undefined
+}

@@ -1,0 +1,126 @@
+// Whether a HorizontalPodAutoscaler can measure its target, and is going to scale it.
+
+import type { Deployment } from '../../../api/generated/apps-v1'
+import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
+import { findCondition } from '../../../api/machinery/conditions'
+import { type KubeObject, keyOf } from '../../../api/object'
+import type { Source, Verdict } from '../../../lab/diagnosis/diagnosis'
+import { metricFailureOf, noMetricsApi } from '../../../lab/explanations/metric-failures'
+import { minutes } from '../../../sim/time'
+import { templateOf, WORKLOAD_TYPES } from '../../references/pod-template'
+import { missingObject, targetOf } from '../broken-references'
+import { containerFields } from '../containers/containers'
+import type { DiagnosisContext } from '../context'
+import { controlPlaneOf } from '../machines/control-plane'
+import { fieldSource, ok, stuck, waiting } from '../verdict'
+import { controllerWait } from './workloads'
+
+/** metrics-server has registered and measured a new pod by then. */
+const measureTime = minutes(3)
+
+export function autoscalerVerdict(
+  context: DiagnosisContext,
+  autoscaler: HorizontalPodAutoscaler,
+): Verdict {
+  const { kind, name } = autoscaler.spec.scaleTargetRef
+  const target = targetOf(context, autoscaler, { type: kind, name })
+  if (
+    !target &&
+    WORKLOAD_TYPES.includes(kind) &&
+    context.isListed(kind, autoscaler.metadata.namespace)
+  ) {
+    const isOtherKind = WORKLOAD_TYPES.some((type) => targetOf(context, autoscaler, { type, name }))
+    const source = fieldSource(autoscaler, [
+      'spec',
+      'scaleTargetRef',
+      isOtherKind ? 'kind' : 'name',
+    ])
+    return stuck(missingObject(context, kind, name), source)
+  }
+  const replicas = (target as Deployment | undefined)?.spec.replicas
+  if (replicas === 0) return ok
+  const { controllers } = controlPlaneOf(context)
+  if (controllers) return controllers
+  const failed = ['AbleToScale', 'ScalingActive']
+    .map((type) => findCondition(autoscaler, type))
+    .find((one) => one?.status === 'False')
+  const isOutdated =
+    target && / not found$/.test(failed?.message ?? '') && failed?.type === 'AbleToScale'
+  if (isOutdated) return controllerWait(context, autoscaler)
+  if (failed) return failureVerdict(context, autoscaler, { target, message: failed.message ?? '' })
+  if (!autoscaler.status?.conditions?.length) return controllerWait(context, autoscaler)
+  const planned = context.machinery?.state.rescales?.find(
+    (one) => one.autoscaler === keyOf(autoscaler),
+  )
+  return planned
+    ? waiting({ type: 'rescaling', from: planned.from, to: planned.to }, 'rescale', planned.at)
+    : ok
+}
+
+function failureVerdict(
+  context: DiagnosisContext,
+  autoscaler: HorizontalPodAutoscaler,
+  { target, message }: { target: KubeObject | undefined; message: string },
+): Verdict {
+  const failure = metricFailureOf(autoscaler)
+  const retry = waiting(
+    {
+      type: 'noMetrics',
+      brief: 'no metrics yet',
+      reason: 'it has no recent measurement of a ready pod',
+    },
+    'controller',
+  )
+  const lasting = (source?: Source) =>
+    stuck(
+      {
+        type: 'noMetrics',
+        brief: failure?.brief ?? "can't scale",
+        reason: failure?.cause ?? `it gets “${message.split(': ').at(-1)}”`,
+      },
+      source,
+      message,
+    )
+  const [, resource] = /missing request for (\S+)/.exec(message) ?? []
+  const spec = target && templateOf(target)?.spec
+  if (resource && spec) {
+    const [, path] =
+      containerFields(spec).find(
+        ([{ resources, restartPolicy }, at]) =>
+          (at[1] === 'containers' || restartPolicy === 'Always') &&
+          !resources?.requests?.[resource] &&
+          !resources?.limits?.[resource],
+      ) ?? []
+    return path
+      ? lasting(context.podSource(target, [...path, 'resources', 'requests', resource]))
+      : (context.inheritFrom(target) ?? retry)
+  }
+  const server = context.objects.get('Deployment', 'kube-system/metrics-server')
+  if (failure === noMetricsApi && !server)
+    return lasting(fieldSource(autoscaler, ['spec', 'metrics']))
+  const inherited =
+    (server && context.inheritFrom(server)) ??
+    (failure?.cause || !target ? undefined : context.inheritFrom(target))
+  const written = [autoscaler, target, server].flatMap((one) =>
+    one ? [one, ...context.objects.podsOf(one)] : [],
+  )
+  const since = Math.max(
+    context.machinery?.disturbedAt() ?? 0,
+    ...written.map((one) => context.writtenAt(one)),
+  )
+  return (
+    inherited ??
+    (context.now < since + measureTime && failure
+      ? retry
+      : lasting(metricSource(autoscaler, message)))
+  )
+}
+
+/** Returns the metric that a message names. Undefined if it names none. */
+function metricSource(autoscaler: HorizontalPodAutoscaler, message: string): Source | undefined {
+  const index = (autoscaler.spec.metrics ?? []).findIndex(({ pods, object, external }) => {
+    const name = (pods ?? object ?? external)?.metric.name
+    return name !== undefined && message.includes(name)
+  })
+  return index < 0 ? undefined : fieldSource(autoscaler, ['spec', 'metrics', index])
+}
