@@ -30,6 +30,7 @@ export function loginOptions(
     const kubectl = kubectlProgram({
       dial: kubectlDial(env, actions),
       onExit: (args, error) => actions.recordKubectl(args, error),
+      onWriteEnd: (end) => actions.recordWrite(end, env.causes.currentAction?.id ?? 0),
       build,
     })
     return [

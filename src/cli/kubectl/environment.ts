@@ -61,6 +61,8 @@ export interface Environment extends GapRecorder {
    * needs only the printed output.
    */
   readonly onOutcome?: ((outcome: ObjectOutcome) => void) | undefined
+  /** Receives the end of a command that changes objects. It must only observe. */
+  readonly onWriteEnd?: ((end: WriteEnd) => void) | undefined
   /** Prints the pending lines of the request log. Undefined below `-v=6`. */
   flushLog?(): Task<void>
   /**
@@ -70,6 +72,14 @@ export interface Environment extends GapRecorder {
   patchSchemaOf?(resource: ResourceRef, builtIn: TypeNode | undefined): Task<TypeNode | undefined>
   /** Returns a handle to an API server. No connection is opened until a request is sent. */
   dial(address: ServerAddress): Server
+}
+
+/** How a command that changes objects has ended. */
+export interface WriteEnd {
+  /** The command with its arguments. */
+  readonly line: string
+  /** kubectl's whole error. Undefined unless the write was refused. */
+  readonly refusal: string | undefined
 }
 
 /** The server URL and the credentials that a kubeconfig provides. */

@@ -22,6 +22,7 @@ import { helpOf } from './help'
 import { globalFlags, interfaceOf } from './interface/interface'
 import { findPlugin, pluginGap } from './plugins'
 import { addDefaults, expandAlias, preferencesFor } from './preferences'
+import { writeEndOf } from './refused-write'
 import { verbosity, withRequestLog } from './request-log'
 import { unreadFlagsGap } from './unsimulated-flags'
 
@@ -40,11 +41,16 @@ export const foreseeGap = (args: readonly string[]): Gap | undefined =>
   commandLineGap(kubectl, args)
 
 /** Runs `kubectl` and returns its exit code. `args` doesn't include the program name. */
-export function runKubectl(env: Environment, args: readonly string[]): Task<number> {
-  return exitCodeOf(env, run(env, args), function* (failure) {
+export function* runKubectl(env: Environment, args: readonly string[]): Task<number> {
+  let error: string | undefined
+  const code = yield* exitCodeOf(env, run(env, args), function* (failure) {
     if (failure.message === '') return
-    yield* env.errors.write(bytesOf(`${formatFailure(failure).replace(/\n$/, '')}\n`))
+    error = formatFailure(failure).replace(/\n$/, '')
+    yield* env.errors.write(bytesOf(`${error}\n`))
   })
+  const end = writeEndOf(commandPathOf(args), args, error)
+  if (end) env.onWriteEnd?.(end)
+  return code
 }
 
 function* run(env: Environment, args: readonly string[]): Task<number> {

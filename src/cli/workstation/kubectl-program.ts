@@ -20,6 +20,7 @@ export const outcomeListeners = new WeakMap<Output, (outcome: ObjectOutcome) => 
 export interface KubectlHost {
   readonly dial: Dial
   readonly build?: Environment['build']
+  readonly onWriteEnd?: Environment['onWriteEnd']
   /**
    * Called when kubectl exits, unless a signal killed it. `error` is the start of its error output,
    * or undefined if it succeeded or printed no error.
@@ -35,7 +36,7 @@ const errorLengthMax = 500
 
 /** Wraps kubectl as a program that a shell can run. */
 export function kubectlProgram(host: KubectlHost): Program {
-  const { dial, build, onExit } = host
+  const { dial, build, onExit, onWriteEnd } = host
   return function* (process) {
     const { runKubectl } = yield* wait(process.computer.load(kubectlModule))
     const onOutcome = outcomeListeners.get(destinationOf(process.errors))
@@ -53,7 +54,7 @@ export function kubectlProgram(host: KubectlHost): Program {
       process.computer.processes.find(process.pid)?.exited.onDone(() => onEnd?.(printed))
     }
     const code = yield* runKubectl(
-      { ...environmentOf(process, dial), errors, build, onOutcome, onForward },
+      { ...environmentOf(process, dial), errors, build, onOutcome, onForward, onWriteEnd },
       args,
     )
     // A non-zero exit code without a message comes from a command in a container or from Ctrl+C,

@@ -25,7 +25,7 @@ interface UserToolsOptions extends KubectlHost, Pick<UserTools, 'download' | 'ad
 
 /** Creates the tools that the workstation shares with the machines of an exam cluster. */
 export function userTools(env: ProcessEnv, options: UserToolsOptions): UserTools {
-  const { dial, onExit, onForward, lab, help, open, download, adviceForHost } = options
+  const { dial, onExit, onWriteEnd, onForward, lab, help, open, download, adviceForHost } = options
   const programs = {
     code: pageEditor,
     docker: lazyProgram(dockerModule, ({ dockerFor }) => {
@@ -36,7 +36,7 @@ export function userTools(env: ProcessEnv, options: UserToolsOptions): UserTools
     helm: helmProgram(dial),
     help,
     k: kubectlAlias,
-    kubectl: kubectlProgram({ dial, onExit, onForward }),
+    kubectl: kubectlProgram({ dial, onExit, onWriteEnd, onForward }),
     kubectx: lazyProgram(kubectxModule, ({ kubectx }) => kubectx),
     kubens: lazyProgram(kubectxModule, ({ kubens }) => kubens),
     lab,

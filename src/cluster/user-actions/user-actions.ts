@@ -1,10 +1,13 @@
 import type { Status } from '../../api/generated/meta-v1'
+import type { WriteEnd } from '../../cli/kubectl/environment'
 import type { ApiRequest, ApiResponse } from '../../client/request'
 import type { RequestLog } from '../../control-plane/apiserver/request-log'
 import type { EtcdMember } from '../../control-plane/etcd/member'
 import type { LabCommand } from '../../lab/commands/commands'
+import type { RefusedWrite } from '../../lab/explanations/result'
 import type { TerminalCommand } from '../../lab/inspections/inspection'
 import type { UserObjectsInspection } from '../../lab/runs/user-objects'
+import type { ActionId } from '../../sim/actions'
 import type { Future } from '../../sim/task'
 import { ObjectWrites } from './object-writes'
 import { SetupHistory } from './setup-history'
@@ -41,6 +44,8 @@ export class UserActions {
   readonly setup = new SetupHistory()
   /** The error of each command whose last attempt failed, by the command's label. */
   readonly failures = new Map<string, string>()
+  /** What was refused in the latest action in which kubectl tried to write. */
+  refusedWrites: readonly RefusedWrite[] = []
   /** The user's API requests, shell commands and image builds that are still running. */
   readonly running = new Set<object>()
   /** The commands of the page's terminals. The run's journal, which has their keys, bounds them. */
@@ -83,6 +88,12 @@ export class UserActions {
     this.failures.set(label, error)
     const [oldest = ''] = this.failures.keys()
     if (this.failures.size > failuresMax) this.failures.delete(oldest)
+  }
+
+  /** A command replaces the refusals of earlier actions, and that of its own earlier attempt. */
+  recordWrite({ line, refusal }: WriteEnd, action: ActionId): void {
+    const kept = this.refusedWrites.filter((one) => one.action === action && one.line !== line)
+    this.refusedWrites = refusal ? [...kept, { line, refusal, action }].slice(-failuresMax) : kept
   }
 
   recordKubectl(args: readonly string[], error: string | undefined): void {

@@ -2,6 +2,7 @@
 import type { ActionId } from '../../sim/actions'
 import type { StepId } from '../../sim/causes'
 import { type Micros, seconds } from '../../sim/time'
+import { shortenEnd, shortenMiddle } from '../../std/shorten'
 import type { Source, Wait } from '../diagnosis/diagnosis'
 import type { Effect, Happening } from './effect'
 
@@ -168,13 +169,50 @@ export function restOf({
     .join(' ')
 }
 
-/** The output of `lab result`: a line for each place, and for each further cause. */
-export function formatReport(report: ActionReport | undefined): string {
-  if (!report) return 'There is no result yet. Apply a manifest, or power off a machine.\n'
+/** A command of kubectl whose write was refused, with its whole error. */
+export interface RefusedWrite {
+  readonly line: string
+  readonly refusal: string
+  readonly action: ActionId
+}
+
+const refusalLinesMax = 5
+
+/** Returns a clause for each error. It leaves out the patch and the diff that an error may quote. */
+function refusalClauses({ line, refusal }: RefusedWrite): readonly string[] {
+  return refusal
+    .replace(/error when applying patch:\n.*\nto:\n.*\n.*\nfor: "[^"]*": /g, '')
+    .replace(/patch: Invalid value: ".*": (?=strict decoding error)/g, '')
+    .split(/\n(?=Error from server|resource mapping|error |unable to )/)
+    .map((error) => shortenMiddle(error.replace(/\n@@.*/s, '').trim(), 200, 150))
+    .map((error) => `“${shortenEnd(line, 80)}” was refused with “${error}”.`)
+}
+
+function reportLines(report: ActionReport): readonly string[] {
   const { text, lead, detail, problem } = report
   const account = placesText(wholeLine([text, lead.text, lead.detail, detail]))
   const line = `${report.isOpen && report.tone !== 'bad' ? 'In progress: ' : ''}${account}`
-  const causes = problem ? [placesText(problem), ...problem.more] : []
+  return [line, ...(problem ? [placesText(problem), ...problem.more] : [])]
+}
+
+/** The output of `lab result`: a line for each place, each further cause, and each refusal. */
+export function formatReport(
+  report: ActionReport | undefined,
+  refused: readonly RefusedWrite[] = [],
+): string {
+  const changed = report?.action ?? 0
+  const recent = refused.filter(({ action }) => action >= changed)
+  const [first, ...others] = recent.flatMap(refusalClauses).slice(0, refusalLinesMax)
+  if (!report && !first)
+    return 'There is no result yet. Apply a manifest, or power off a machine.\n'
+  const [result = '', ...causes] = report ? reportLines(report) : []
+  const isOver = !report || report.tone === 'good' || report.tone === 'plain'
+  const earlier = isOver ? [] : [`Before that: ${result}`]
+  const lines = !first
+    ? [result]
+    : report && recent[0]?.action === changed
+      ? [result, `Not all was applied, because ${first}`, ...others]
+      : [`Nothing was changed, because ${first}`, ...others, ...earlier]
   // A user's text can have control characters.
-  return [line, ...causes].map((one) => `${one.replace(/\p{Cc}+/gu, ' ').trim()}\n`).join('')
+  return [...lines, ...causes].map((one) => `${one.replace(/\p{Cc}+/gu, ' ').trim()}\n`).join('')
 }
