@@ -263,8 +263,9 @@ export function podsOf(service: Service, objects: DiagnosisObjects): readonly Po
   return pods.filter((pod) => serviceSelects(service, pod.metadata))
 }
 
-/** Explains why a Service has no ready endpoints. Undefined if it needs none. */
+/** Explains why a Service has no ready endpoints. Undefined if the diagnosis has no reason. */
 function diagnoseEndpoints(service: Service, objects: DiagnosisObjects): Advice | undefined {
   const entry = objects.entry(service)
-  return entry && entry.state !== 'ok' ? { mend: objects.adviceOf(entry) } : undefined
+  const isExplained = entry && (entry.state !== 'ok' || entry.cause?.type === 'scaledToZero')
+  return isExplained ? { mend: objects.adviceOf(entry) } : undefined
 }

@@ -24,6 +24,8 @@ export interface CauseTraits {
    * appears only in the result of a change to its object.
    */
   readonly warns?: 'whenNew' | 'whenTouched' | 'always'
+  /** The editor marks this remark's field with a warning. */
+  readonly marksField?: true
   /** The status line has this remark, although nothing fails. */
   readonly isInStatus?: true
   /**

@@ -150,6 +150,15 @@ export const containerCauses = {
     'newline in password',
     `The root password of ${workload} ends in a newline, with which MongoDB creates no root user. Encode passwords with echo -n.`,
   ],
+  /** A remark. */
+  unencodedSecret: row({
+    words: ({ workload, secret, key }: { workload: string; secret: string; key: string }) => [
+      'Secret not encoded',
+      `${workload} gets unreadable bytes from Secret ${secret}, because data.${key} is decoded as base64. Write plain text under stringData.`,
+    ],
+    marksField: true,
+    warns: 'whenTouched',
+  }),
   /** A remark. `hidden` is the path of a mount that the image's own, deeper `VOLUME` covers. */
   dataOffVolume: row({
     words: (data: {

@@ -123,6 +123,27 @@ export const referenceCauses = {
     ],
     isMendable: true,
   }),
+  /** A remark. `stray` is the field whose dash has split the host's rule in two. */
+  noPaths: row({
+    words: ({ host, stray }: { host: string; stray: string | undefined }) => [
+      'host without paths',
+      `It has no paths in its rule for ${host}. ${stray ? `Remove the dash before ${stray}, which begins another rule` : 'Add http.paths to that rule'}.`,
+    ],
+    marksField: true,
+  }),
+  /** A remark. `fix` is a sentence without its period. */
+  literalPath: row({
+    words: ({ path, fix }: { path: string; fix: string }) => [
+      'path is literal',
+      `It matches the path ${path} literally, not as a pattern. ${fix}.`,
+    ],
+    marksField: true,
+  }),
+  /** A remark. */
+  scaledToZero: ({ workload }: { workload: string }) => [
+    'no endpoints',
+    `It has no endpoints, because ${workload} is scaled to 0.`,
+  ],
   /** A remark. `command` is undefined if this cluster has no usual remedy. */
   noAddress: ({ command }: Remedy) => [
     'no address',
@@ -181,6 +202,10 @@ export const referenceCauses = {
     ],
     isMendable: true,
   }),
+  unknownTarget: ({ field, meant }: { field: string; meant: string }) => [
+    `wrong ${field}`,
+    `The autoscaler can't find its target, because the ${field} in scaleTargetRef is wrong. Write ${meant}.`,
+  ],
   rescaling: ({ from, to }: { from: number; to: number }, when: string) => [
     `scales to ${to}`,
     `It scales from ${from} to ${formatCount(to, 'pod')}${when}.`,

@@ -119,6 +119,14 @@ export const workloadCauses = {
     `The Job's controller gave up with ${quote(message)}.${logText(logLine)}`,
   ],
   firstRun: (_: object, when: string) => ['scheduled', `Its first Job starts${when}.`],
+  /** A remark. `time` is such as `14:01 UTC`, and undefined if the schedule is never due. */
+  nextRun: ({ time }: { time: string | undefined }) =>
+    time
+      ? [`next at ${time}`, `It starts its next Job at ${time}.`]
+      : [
+          'never runs',
+          'It never starts a Job, because no date fits its schedule. Check the day and the month.',
+        ],
   podFailed: ({ pod, message, logLine }: Logged & { pod: string; message: string }) => [
     'failed',
     `${pod} has failed with ${quote(message)}, and isn't restarted.${logText(logLine)}`,

@@ -1,12 +1,16 @@
 // A container's environment variables, and the fields that set them.
 
+import type { Pod, Secret } from '../../../api/generated/core-v1'
 import type { Caller } from '../../../lab/calls/call'
-import { type Setting, variablesOf } from '../../../lab/calls/settings'
-import type { Source } from '../../../lab/diagnosis/diagnosis'
+import { mountedFilesOf, type Setting, variablesOf } from '../../../lab/calls/settings'
+import type { Source, Verdict } from '../../../lab/diagnosis/diagnosis'
+import { redactedValue } from '../../../lab/host/attachment'
+import { decodeBase64 } from '../../../std/base64'
+import { isText, isUnencodedText } from '../../../std/unencoded-text'
 import type { DiagnosisContext } from '../context'
 import type { ObjectStore } from '../object-store'
-import { fieldSource } from '../verdict'
-import type { PodContainer } from './containers'
+import { fieldSource, remark } from '../verdict'
+import { type PodContainer, podContainers } from './containers'
 
 export function callerOf(objects: ObjectStore, { pod, spec }: PodContainer): Caller {
   const { namespace = 'default' } = pod.metadata
@@ -34,4 +38,34 @@ export function variableSource(
   const config = from && context.objects.get(from.kind, `${pod.metadata.namespace}/${from.name}`)
   if (from && config) return fieldSource(config, ['data', from.key])
   return context.podSource(pod, [...path, ...field, 'value'])
+}
+
+/** The names of variables that can't hold a binary key. */
+const textVariable = /(^|_)(PASSWORD|PASS|USER|USERNAME|HOST|URL)$/i
+
+/** Finds a variable or a file whose Secret has plain text under `data` that is valid base64. */
+export function unencodedSecretRemark(
+  context: DiagnosisContext,
+  pod: Pod | undefined,
+): Verdict | undefined {
+  if (!pod) return undefined
+  const uses = podContainers(pod).flatMap((container) => [
+    ...variablesIn(context, container),
+    ...mountedFilesOf(callerOf(context.objects, container)).map(({ from }) => ({ from, key: '' })),
+  ])
+  for (const { from, key: variable } of uses) {
+    if (from?.kind !== 'Secret') continue
+    const { name, key } = from
+    const secret = context.objects.get<Secret>('Secret', `${pod.metadata.namespace}/${name}`)
+    const value = secret?.data?.[key]
+    if (!secret || !value || value === redactedValue) continue
+    const isWrong = textVariable.test(variable)
+      ? !isText(decodeBase64(value))
+      : isUnencodedText(value)
+    if (!isWrong) continue
+    const workload = context.workloadOf(pod).metadata.name
+    const source = fieldSource(secret, ['data', key])
+    return remark({ type: 'unencodedSecret', workload, secret: name, key }, source)
+  }
+  return undefined
 }

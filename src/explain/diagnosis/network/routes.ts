@@ -9,6 +9,7 @@ import { referencesOf } from '../../references/references'
 import { brokenReference, isRequired, missingObject, targetOf } from '../broken-references'
 import type { DiagnosisContext } from '../context'
 import { fieldSource, ok, remark, stuck, worst } from '../verdict'
+import { httpRouteRemark, ingressRemark } from './route-remarks'
 
 export function routeVerdict(context: DiagnosisContext, route: KubeObject): Verdict {
   const isIngress = route.kind === 'Ingress'
@@ -38,7 +39,11 @@ export function routeVerdict(context: DiagnosisContext, route: KubeObject): Verd
   const what = isIngress ? 'ingress controller' : 'Gateway controller'
   const hasAddOn = isIngress && context.machinery?.installer === 'minikube'
   const command = hasAddOn ? 'minikube addons enable ingress' : undefined
-  return verdict ?? (hasController ? ok : remark({ type: 'notInstalled', what, command }))
+  return (
+    verdict ??
+    (isIngress ? ingressRemark(context, route as Ingress) : httpRouteRemark(route as HTTPRoute)) ??
+    (hasController ? ok : remark({ type: 'notInstalled', what, command }))
+  )
 }
 
 function classVerdict(context: DiagnosisContext, ingress: Ingress): Verdict | undefined {

@@ -1,5 +1,6 @@
 // Whether each port of a Service has endpoints.
 
+import type { Deployment } from '../../../api/generated/apps-v1'
 import type { Pod, Service, ServicePort } from '../../../api/generated/core-v1'
 import type { EndpointSlice } from '../../../api/generated/discovery-v1'
 import type { ObjectMeta } from '../../../api/generated/meta-v1'
@@ -20,7 +21,7 @@ import { cloudRouteVerdict, unroutedNodes } from '../machines/cloud-routes'
 import { controlPlaneOf } from '../machines/control-plane'
 import { slowServiceVerdict } from '../machines/slow-machines'
 import { examinePod } from '../pods/pods'
-import { fieldSource, ok, stuck, waiting, worst } from '../verdict'
+import { fieldSource, ok, remark, stuck, waiting, worst } from '../verdict'
 import { workloadsOf } from '../workloads/workload-list'
 import { controllerWait } from '../workloads/workloads'
 import { dnsService } from './calls'
@@ -63,7 +64,28 @@ export function serviceVerdict(context: DiagnosisContext, service: Service): Ver
     outdated.find((machine) => context.machinery?.isSyncDue(machine, keyOf(service)))
   if (late) return waiting({ type: 'lateRules', machine: late }, 'controller')
   if (verdict && verdicts.includes(undefined)) return { ...verdict, isPartial: true }
-  return verdict ?? slowServiceVerdict(context, service) ?? addressVerdict(context, service) ?? ok
+  return (
+    verdict ??
+    scaledDownRemark(context, service, slices) ??
+    slowServiceVerdict(context, service) ??
+    addressVerdict(context, service) ??
+    ok
+  )
+}
+
+function scaledDownRemark(
+  context: DiagnosisContext,
+  service: Service,
+  slices: readonly EndpointSlice[],
+): Verdict | undefined {
+  if (slices.some(({ endpoints }) => endpoints?.some((one) => one.conditions?.ready !== false)))
+    return undefined
+  const found = selectedWorkloads(context, service).find(
+    (one) => (one as Deployment).spec.replicas === 0,
+  )
+  if (!found) return undefined
+  const workload = `${found.kind} ${found.metadata.name}`
+  return remark({ type: 'scaledToZero', workload }, fieldSource(found, ['spec', 'replicas']))
 }
 
 function portVerdict(
@@ -198,16 +220,7 @@ export function dnsVerdict(context: DiagnosisContext, service: KubeObject | unde
   // CoreDNS has no entry, so the machine's entry is the one that already states this cause.
   if (verdict.cause?.type === 'networkFails')
     return { ...verdict, via: machineId(verdict.cause.machine) }
-  const hasEndpoints = context.objects
-    .slicesOf(service)
-    .some(({ endpoints }) => endpoints?.some(({ conditions }) => conditions?.ready !== false))
-  if (verdict.state !== 'ok' || hasEndpoints) return verdict
-  const [workload] = selectedWorkloads(context, service as Service)
-  const isScaledDown =
-    (workload as { spec?: { replicas?: number } } | undefined)?.spec?.replicas === 0
-  return workload && isScaledDown
-    ? stuck({ type: 'noDns' }, fieldSource(workload, ['spec', 'replicas']))
-    : verdict
+  return verdict.cause?.type === 'scaledToZero' ? stuck({ type: 'noDns' }, verdict.source) : verdict
 }
 
 function missingDnsVerdict(context: DiagnosisContext, source?: Source): Verdict {

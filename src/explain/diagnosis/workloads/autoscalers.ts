@@ -7,6 +7,7 @@ import { type KubeObject, keyOf } from '../../../api/object'
 import type { Source, Verdict } from '../../../lab/diagnosis/diagnosis'
 import { metricFailureOf, noMetricsApi } from '../../../lab/explanations/metric-failures'
 import { minutes } from '../../../sim/time'
+import { closestWord } from '../../../std/closest-word'
 import { templateOf, WORKLOAD_TYPES } from '../../references/pod-template'
 import { missingObject, targetOf } from '../broken-references'
 import { containerFields } from '../containers/containers'
@@ -17,6 +18,8 @@ import { controllerWait } from './workloads'
 
 /** metrics-server has registered and measured a new pod by then. */
 const measureTime = minutes(3)
+
+const scalableKinds = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController']
 
 export function autoscalerVerdict(
   context: DiagnosisContext,
@@ -47,7 +50,10 @@ export function autoscalerVerdict(
   const isOutdated =
     target && / not found$/.test(failed?.message ?? '') && failed?.type === 'AbleToScale'
   if (isOutdated) return controllerWait(context, autoscaler)
-  if (failed) return failureVerdict(context, autoscaler, { target, message: failed.message ?? '' })
+  const message = failed?.message ?? ''
+  const typeVerdict = unknownTypeVerdict(context, autoscaler, message)
+  if (typeVerdict) return typeVerdict
+  if (failed) return failureVerdict(context, autoscaler, { target, message })
   if (!autoscaler.status?.conditions?.length) return controllerWait(context, autoscaler)
   const planned = context.machinery?.state.rescales?.find(
     (one) => one.autoscaler === keyOf(autoscaler),
@@ -55,6 +61,28 @@ export function autoscalerVerdict(
   return planned
     ? waiting({ type: 'rescaling', from: planned.from, to: planned.to }, 'rescale', planned.at)
     : ok
+}
+
+/** Undefined unless the controller has reported that no API has the target's kind and group. */
+function unknownTypeVerdict(
+  context: DiagnosisContext,
+  autoscaler: HorizontalPodAutoscaler,
+  message: string,
+): Verdict | undefined {
+  if (!message.includes('current scale: no matches for kind')) return undefined
+  const { apiVersion = '', kind, name } = autoscaler.spec.scaleTargetRef
+  const group = apiVersion.includes('/') ? apiVersion.split('/')[0] : ''
+  if (!message.endsWith(`"${kind}" in group "${group}"`)) return controllerWait(context, autoscaler)
+  const type = closestWord(kind, scalableKinds) ?? kind
+  const target = scalableKinds.includes(type) && targetOf(context, autoscaler, { type, name })
+  if (!target) return undefined
+  const field = target.kind === kind ? 'apiVersion' : 'kind'
+  const source = fieldSource(autoscaler, ['spec', 'scaleTargetRef', field])
+  return stuck(
+    { type: 'unknownTarget', field, meant: `${field}: ${target[field]}` },
+    source,
+    message,
+  )
 }
 
 function failureVerdict(

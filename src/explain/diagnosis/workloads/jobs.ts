@@ -7,15 +7,17 @@ import { findCondition, hasCondition } from '../../../api/machinery/conditions'
 import { desiredActive } from '../../../api/machinery/job-goal'
 import { containerStatusesOf } from '../../../api/machinery/pod-containers'
 import { isPodActive, isPodTerminal } from '../../../api/machinery/pod-phase'
+import { formatTime } from '../../../api/machinery/time'
 import { keyOf } from '../../../api/object'
 import type { Verdict } from '../../../lab/diagnosis/diagnosis'
-import { minutes } from '../../../sim/time'
+import { type Micros, minutes } from '../../../sim/time'
 import { crashesMin } from '../containers/crashes'
 import { failureLineOf } from '../containers/log-lines'
+import { unencodedSecretRemark } from '../containers/variables'
 import type { DiagnosisContext } from '../context'
 import { controlPlaneOf } from '../machines/control-plane'
 import { examinePod } from '../pods/pods'
-import { fieldSource, ok, stuck, waiting, worst } from '../verdict'
+import { fieldSource, ok, remark, stuck, waiting, worst } from '../verdict'
 import {
   controllerWait,
   countsOf,
@@ -24,8 +26,8 @@ import {
   type WorkloadVerdict,
 } from './workloads'
 
-/** A CronJob whose first run is later than this has nothing to wait for yet. */
-const firstRunWaitMax = minutes(10)
+/** A CronJob whose next run is later than this has nothing to wait for, and gets a remark. */
+const runWaitMax = minutes(10)
 
 export function jobVerdict(context: DiagnosisContext, job: Job): WorkloadVerdict {
   const pods = context.objects.podsOf(job)
@@ -41,7 +43,7 @@ export function jobVerdict(context: DiagnosisContext, job: Job): WorkloadVerdict
     hasCondition(job, 'SuccessCriteriaMet')
   const wanted = isOver ? 0 : desiredActive(job.spec, succeeded, findings.length)
   const counts = countsOf(wanted, findings)
-  if (isOver && !failure) return { ...ok, counts }
+  if (isOver && !failure) return { ...(unencodedSecretRemark(context, pods[0]) ?? ok), counts }
   const last = pods
     .filter(({ status }) => status?.phase === 'Failed')
     .sort(
@@ -113,17 +115,32 @@ export function cronJobVerdict(context: DiagnosisContext, cronJob: CronJob): Wor
   const { counts } = verdict
   const isOutdated =
     latest && context.writtenAt(cronJob) > context.timeOf(latest.metadata.creationTimestamp)
-  if (suspend || (isOutdated && counts.wanted === 0)) return { ...ok, counts }
-  if (latest || cronJob.status?.lastScheduleTime) return verdict
+  if (suspend) return { ...ok, counts }
+  const present = isOutdated && counts.wanted === 0 ? { ...ok, counts } : verdict
   // Without `timeZone`, a real controller manager's zone isn't known.
-  if (!timeZone && !context.machinery) return verdict
+  if (present.cause || counts.wanted > 0 || (!timeZone && !context.machinery)) return present
   const parsed = parseZonedSchedule(timeZone ? `TZ=${timeZone} ${schedule}` : schedule)
+  if (typeof parsed === 'string') return present
   const epoch = context.epochMs * 1000
-  const next = typeof parsed === 'string' ? undefined : parsed.next(epoch + context.now)
-  if (next === undefined || next - epoch > context.now + firstRunWaitMax) return verdict
+  const last = cronJob.status?.lastScheduleTime ?? cronJob.metadata.creationTimestamp
+  const next = parsed.next(
+    epoch + (schedule.startsWith('@every') ? context.timeOf(last) : context.now),
+  )
+  if (next === undefined || next - epoch > context.now + runWaitMax) {
+    const time = next === undefined ? undefined : clockText(next, epoch + context.now)
+    const source = fieldSource(cronJob, ['spec', 'schedule'])
+    return { ...remark({ type: 'nextRun', time }, source), counts }
+  }
+  if (latest || cronJob.status?.lastScheduleTime) return present
   return {
     ...(controlPlaneOf(context).controllers ??
       waiting({ type: 'firstRun' }, 'schedule', next - epoch)),
     counts,
   }
+}
+
+/** Returns `14:01 UTC`, with the date unless that is today. Both times count from the Unix epoch. */
+function clockText(time: Micros, now: Micros): string {
+  const [date = '', clock = ''] = formatTime(time).split('T')
+  return `${clock.slice(0, 5)} UTC${formatTime(now).startsWith(date) ? '' : ` on ${date}`}`
 }

@@ -11,6 +11,7 @@ import { areStaggered, type Counts, type Verdict } from '../../../lab/diagnosis/
 import { seconds } from '../../../sim/time'
 import { jsonEqual } from '../../../std/json-equal'
 import { podContainers } from '../containers/containers'
+import { unencodedSecretRemark } from '../containers/variables'
 import { type DiagnosisContext, timeTolerance } from '../context'
 import { controlPlaneOf } from '../machines/control-plane'
 import { brokenCallVerdict } from '../network/calls'
@@ -292,6 +293,7 @@ function servingVerdict(
     overloadVerdict(context, workload, pods) ??
     livenessRemark(context, pods) ??
     context.once(dropRemarks).get(workload) ??
+    unencodedSecretRemark(context, pods[0]) ??
     rootPasswordRemark(context, pods[0]) ??
     dataRemark(context, pods[0]) ??
     podNamesRemark(context, pods[0])
