@@ -1,6 +1,7 @@
 // Decides what the editor notes beside each line: what is, why it isn't, and what Apply will do.
 import { type KubeObject, splitKey } from '../../../api/object'
 import { isAlarm } from '../../../lab/diagnosis/alarms'
+import { traitsOf } from '../../../lab/diagnosis/causes'
 import {
   type Diagnosis,
   type Entry,
@@ -62,8 +63,10 @@ export function lineNotes(
   diagnosis: Diagnosis,
   mistakes: readonly LineNote[] = [],
 ): readonly LineNote[] {
-  const causes = groupBy(problemsOf(diagnosis).filter(isAlarm), ({ source, id }) =>
-    source?.type === 'object' ? objectId(source.object) : source ? '' : id,
+  const remarks = diagnosis.entries.filter(({ cause }) => traitsOf(cause).marksField)
+  const causes = groupBy(
+    [...problemsOf(diagnosis).filter(isAlarm), ...remarks],
+    ({ source, id }) => (source?.type === 'object' ? objectId(source.object) : source ? '' : id),
   )
   const notes = objects.flatMap((noted) => {
     const { draft, live, effects = [] } = noted
@@ -127,7 +130,7 @@ function causeNote(entry: Entry, { draft, live }: NotedObject): FieldNote {
     live && draft.manifest && otherValue(live, field, path.reduce(childOf, draft.manifest))
   return {
     path,
-    type: other ? 'drift' : 'cause',
+    type: other ? 'drift' : state === 'ok' ? 'warning' : 'cause',
     state: other ? 'edited' : state,
     text: other ? `the cluster has ${other}` : shortText(entry),
     detail: detailOf(entry),
@@ -160,8 +163,9 @@ function pathInText([key, ...rest]: FieldPath, live: unknown, written: unknown):
 
 function stateNote(entry: Entry, noted: NotedObject): FieldNote {
   const field = entry.type === 'service' ? 'selector' : 'replicas'
+  const usual = noted.draft.fieldLines?.[`spec.${field}`] ? ['spec', field] : ['kind']
   return {
-    path: noted.draft.fieldLines?.[`spec.${field}`] ? ['spec', field] : ['kind'],
+    path: entry.cause?.type === 'nextRun' ? ['spec', 'schedule'] : usual,
     type: 'state',
     state: entry.state,
     text: stateText(entry, noted),
@@ -176,7 +180,8 @@ function stateText(entry: Entry, { endpoints, completions }: NotedObject): strin
   if (completions) return `${completions.join(' of ')} done`
   if (endpoints !== undefined)
     return endpoints ? formatCount(endpoints, 'endpoint') : 'no endpoints'
-  if (!counts && entry.via?.includes('/')) return `needs ${entry.via.split('/').at(-1)}`
+  const needed = !counts && entry.via?.includes('/') && entry.via.split('/').at(-1)
+  if (needed) return state === 'stuck' ? `${needed} has a problem` : `waits for ${needed}`
   if (!counts || object?.kind === 'CronJob') return shortText(entry) || 'applied'
   if (object?.kind === 'Pod' && counts.wanted === 0) return 'done'
   if (state === 'stuck' && cause?.type === 'podsLost' && counts.lost === 0) return shortText(entry)
