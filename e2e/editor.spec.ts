@@ -245,6 +245,8 @@ test('getting text into the editor', async ({ page }) => {
 
     await editor.write(`${pod}---\napiVersion: v1\nkind: Service\nmetadata: {name: reader}\n`)
     await accept('spe', 'spec')
+    // The line is still blank, and at the end of the second document.
+    await expect(page.locator('.suggest-widget.visible')).toContainText('clusterIP')
     await accept('selec', 'selector')
     await accept('', 'app: reader')
     await expect(page.locator('.monaco-editor .partner')).toHaveCount(2)

@@ -36,6 +36,24 @@ function adjacentTypeMetaLine(
 }
 
 /**
+ * Among several documents, the YAML worker finds none for the blank line after a key that ends its
+ * document. Returns a model that has only that document, on the same lines. Undefined if none is needed.
+ */
+function documentAlone(
+  model: monaco.editor.ITextModel,
+  line: number,
+): monaco.editor.ITextModel | undefined {
+  if (model.getLineContent(line).trim() !== '') return undefined
+  const lines = model.getLinesContent()
+  const isSeparator = (text: string) => /^---(\s|$)/.test(text)
+  const start = lines.findLastIndex((text, at) => at < line && isSeparator(text)) + 1
+  const end = lines.findIndex((text, at) => at >= line && isSeparator(text))
+  if (start === 0 && end < 0) return undefined
+  const own = lines.slice(start, end < 0 ? undefined : end)
+  return monaco.editor.createModel('\n'.repeat(start) + own.join('\n'))
+}
+
+/**
  * Wraps monaco-yaml's completions to drop duplicates and skeletons, and to list first the kinds
  * that match the document's `apiVersion`, and vice versa.
  */
@@ -46,7 +64,9 @@ export function withMatchingKindsFirst(
   return {
     ...provider,
     async provideCompletionItems(model, position, context, token) {
-      const list = await provider.provideCompletionItems(model, position, context, token)
+      const scratch = documentAlone(model, position.lineNumber)
+      const asked = provider.provideCompletionItems(scratch ?? model, position, context, token)
+      const list = await Promise.resolve(asked).finally(() => scratch?.dispose())
       if (!list) return list
       const { Class, Module } = monaco.languages.CompletionItemKind
       const kinds = kindsOf()
