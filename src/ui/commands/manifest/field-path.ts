@@ -1,5 +1,5 @@
 import type { Status } from '../../../api/generated/meta-v1'
-import { findInvalidQuantity, findValue } from './find-value'
+import { findInvalidBase64, findInvalidQuantity, findValue } from './find-value'
 
 export type FieldPath = readonly (string | number)[]
 
@@ -78,6 +78,7 @@ function typeProblem(message: string, object: object | undefined): FieldProblem 
   if (message.includes('quantities must match')) {
     return { path: findInvalidQuantity(object) ?? [], message }
   }
+  if (message.includes('illegal base64 data')) return { path: findInvalidBase64(object), message }
   const [, type, text, field] = MISMATCH.exec(message) ?? []
   if (type === undefined || field === undefined) return undefined
   // Capitalized segments are Go struct names, not JSON fields.

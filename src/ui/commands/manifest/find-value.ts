@@ -1,4 +1,5 @@
 import { parseQuantity } from '../../../api/machinery/quantity'
+import { invalidBase64Offset } from '../../../std/base64'
 import type { FieldPath } from './field-path'
 
 /** The value to search for: its JSON type and, if the error message has it, its text. */
@@ -40,6 +41,14 @@ export function findInvalidQuantity(from: unknown): FieldPath | undefined {
     if (!RESOURCE_LIST_FIELDS.includes(String(key))) return findInvalidQuantity(value)
     return searchEntries(value, (quantity) => (isInvalid(quantity) ? [] : undefined))
   })
+}
+
+/** The path of the first value of a Secret or a ConfigMap that isn't base64. Empty if there is none. */
+export function findInvalidBase64(object: unknown): FieldPath {
+  const field = own(object, 'kind') === 'Secret' ? 'data' : 'binaryData'
+  const isInvalid = (value: unknown) => invalidBase64Offset(String(value)) >= 0
+  const key = searchEntries(own(object, field), (value) => (isInvalid(value) ? [] : undefined))
+  return key ? [field, ...key] : []
 }
 
 /**

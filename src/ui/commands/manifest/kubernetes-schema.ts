@@ -3,6 +3,7 @@ export interface SchemaNode {
   readonly type?: string
   readonly $ref?: string
   readonly format?: string
+  readonly enum?: readonly string[]
   readonly properties?: { readonly [name: string]: SchemaNode }
   readonly required?: readonly string[]
   readonly items?: SchemaNode

@@ -1,6 +1,7 @@
 import type { ProviderName } from '../../../lab/spec/spec'
 import { startWorker } from '../../../site/workers'
 import type { FormatResult } from './format-manifest'
+import { loadSchema } from './kubernetes-schema'
 import workerUrl from './manifest.worker?worker&url'
 import type {
   AnnotatedManifest,
@@ -9,6 +10,7 @@ import type {
   ManifestReply,
   ManifestRequest,
   ManifestResults,
+  ReviewedDocument,
   WriteRequest,
   Written,
 } from './manifest-protocol'
@@ -25,6 +27,7 @@ export class ManifestClient {
   #worker: Promise<Worker> | undefined
   /** Undefined until `#worker` has resolved. With it, a request leaves before the page's next render. */
   #started: Worker | undefined
+  #hasSchema = false
   #nextId = 1
   readonly #pending = new Map<number, (result: ManifestReply['result'] | undefined) => void>()
 
@@ -57,6 +60,15 @@ export class ManifestClient {
     )
   }
 
+  /** Finds a text's slips with their repairs, and suggests values. Empty if the worker fails. */
+  async review(text: string): Promise<readonly ReviewedDocument[]> {
+    // The page has loaded the schema already, and a worker would need a chunk of its own.
+    const loaded = await loadSchema()
+    const schema = this.#hasSchema ? undefined : loaded
+    this.#hasSchema = true
+    return (await this.#send<'review'>({ type: 'review', text, schema })) ?? []
+  }
+
   /** Writes a plan into a text. Undefined if an edit would change another value too. */
   write(request: WriteRequest): Promise<Written | undefined> {
     return this.#send<'write'>({ type: 'write', request })
@@ -75,6 +87,7 @@ export class ManifestClient {
     void this.#worker?.then((worker) => worker.terminate())
     this.#worker = undefined
     this.#started = undefined
+    this.#hasSchema = false
     for (const settle of this.#pending.values()) settle(undefined)
     this.#pending.clear()
   }

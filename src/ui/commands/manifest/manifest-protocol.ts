@@ -2,6 +2,7 @@
 import type { Place, Plan } from '../../../additions/addition'
 import type { Note } from './find-notes'
 import type { FormatResult } from './format-manifest'
+import type { SchemaData } from './kubernetes-schema'
 import type { ManifestDocument, ParsedManifest, TextRange } from './parse-manifest'
 
 export interface FieldRef {
@@ -29,10 +30,34 @@ export interface Written {
   readonly places: readonly ({ readonly line: number; readonly value?: TextRange } | undefined)[]
 }
 
+/** Replaces as many lines as it has, from the 1-based `line` on. One of them may hold a line break. */
+export interface LineEdit {
+  readonly line: number
+  readonly lines: readonly string[]
+  /** Says what is wrong, and what to do. Names and values are between backticks. */
+  readonly sentence: string
+  /** The text of its button. */
+  readonly label: string
+}
+
+/** A YAML document that is broken, or has repairs or suggestions. */
+export interface ReviewedDocument {
+  readonly lines: { readonly first: number; readonly last: number }
+  /** Whether it has a syntax error or a slip in its structure, so that what it defines is unknown. */
+  readonly isBroken: boolean
+  /** The alternatives for its first slip, which mean different things. The likeliest is first. */
+  readonly repairs: readonly LineEdit[]
+  /** Whether the API server would refuse it for that slip, and it has no other fault. */
+  readonly explainsRefusal: boolean
+  readonly suggestions: readonly LineEdit[]
+}
+
 /** A query for the manifest worker. `locate` refers to the text of the latest `parse`. */
 export type ManifestQuery =
   | { readonly type: 'parse' | 'format'; readonly text: string }
   | { readonly type: 'notes'; readonly text: string; readonly hasProvider: boolean }
+  /** Only a worker's first review has the schema. */
+  | { readonly type: 'review'; readonly text: string; readonly schema: SchemaData | undefined }
   | { readonly type: 'locate'; readonly fields: readonly FieldRef[] }
   | { readonly type: 'write'; readonly request: WriteRequest }
   | { readonly type: 'yaml'; readonly values: readonly unknown[] }
@@ -48,6 +73,7 @@ export interface ManifestResults {
   readonly locate: readonly (TextRange | undefined)[]
   readonly format: FormatResult
   readonly notes: AnnotatedManifest
+  readonly review: readonly ReviewedDocument[]
   readonly write: Written | undefined
   readonly yaml: readonly string[]
 }

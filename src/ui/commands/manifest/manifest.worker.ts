@@ -8,10 +8,12 @@ import type {
   ManifestResults,
 } from './manifest-protocol'
 import { type Manifest, parseManifest } from './parse-manifest'
+import { textReviewer } from './repair/review-text'
 import { toYaml } from './to-yaml'
 import { writePlan } from './write-plan'
 
 let manifest: Manifest | undefined
+let review: ReturnType<typeof textReviewer> | undefined
 
 function handleQuery(query: ManifestQuery): ManifestResults[ManifestQuery['type']] {
   switch (query.type) {
@@ -29,6 +31,9 @@ function handleQuery(query: ManifestQuery): ManifestResults[ManifestQuery['type'
         objects: parsed.documents.map(({ value }) => value),
       }
     }
+    case 'review':
+      if (query.schema) review = textReviewer(query.schema)
+      return review?.(query.text)
     case 'write':
       return writePlan(query.request)
     case 'yaml':

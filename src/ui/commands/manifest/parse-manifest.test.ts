@@ -79,12 +79,11 @@ describe('parseManifest', () => {
   )
 
   it.each([
-    ['metadata:\n  name: web\n    labels: {}\n', 'Line up labels with name above.'],
-    ['spec:\n    a: 1\n  b: 2\n', 'Line up b with a above.'],
-    ['spec:\n  - name: a\n   image: b\n', 'Line up image with name above.'],
-    ['spec:\n  - name: a\n - name: b\n', 'Line up this - with the one above.'],
+    [
+      'spec:\n  - name: a\n   image: b\n',
+      "This isn't valid YAML. The mistake is on this line, or near it.",
+    ],
     ['command: echo: hi\n', 'Put this value in quotes because it contains “: ”.'],
-    ['metadata:\n  name:web\n  labels: {}\n', 'Add a space after the colon.'],
     ['metadata:\n\tname: web\n', 'Use spaces instead of tabs for indentation.'],
     ['schedule: * * * * *\n', 'Put this value in quotes. Without them, * refers to an anchor.'],
     [

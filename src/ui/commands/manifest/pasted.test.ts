@@ -6,6 +6,14 @@ const map = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: page\n'
 const both = `${pod}---\n${map}`
 const prefixLines = (text: string, prefix: string) => text.replace(/^(?=.)/gm, prefix)
 
+const nested = `${pod}spec:
+  affinity:
+    nodeAffinity:
+      requiredDuringSchedulingIgnoredDuringExecution:
+        nodeSelectorTerms:
+          - matchFields: []
+`
+
 const cases: readonly [what: string, pasted: string, text: string, expectedRepair: RegExp][] = [
   ['a fence', `\`\`\`yaml\n${pod}\`\`\`\n`, pod, /code fences/],
   ['no closing fence', `\`\`\`yaml\n${pod}`, pod, /code fences/],
@@ -65,6 +73,8 @@ const cases: readonly [what: string, pasted: string, text: string, expectedRepai
   ],
   ['common indentation', prefixLines(pod, '    '), pod, /common indentation/],
   ['tabs', pod.replace('  name', '\tname'), pod, /tabs/],
+  ['tabs for four columns', nested.replace(/ {4}/g, '\t'), nested, /tabs/],
+  ['tabs for eight columns', nested.replace(/ {8}/g, '\t'), nested, /tabs/],
 ]
 
 describe('a pasted manifest', () => {

@@ -1,4 +1,5 @@
 import { INVISIBLE, WIDE_SPACE } from '../../../std/odd-spaces'
+import { disorderOf, expandTabs, outlineOf, TAB_WIDTHS } from './outline'
 import {
   extractFencedBlocks,
   extractHeredocs,
@@ -81,8 +82,12 @@ function straightenQuotes(text: string): string {
     .replace(/(^|[:\-[{,]\s*)[‘’‚]([^‘’‚\n]*)[‘’](?=\s*($|[\]},:#]))/gm, "$1'$2'")
 }
 
+/** Reads a tab as the number of columns with which the lines fit together best. */
 function withoutTabs(text: string): string {
-  return text.replace(/^[ \t]*\t[ \t]*/gm, (indent) => indent.replaceAll('\t', '  '))
+  if (!text.includes('\t')) return text
+  const disorder = (variant: string) => disorderOf(variant.split('\n').map(outlineOf))
+  const variants = TAB_WIDTHS.map((width) => expandTabs(text, width))
+  return variants.reduce((best, variant) => (disorder(variant) < disorder(best) ? variant : best))
 }
 
 /**

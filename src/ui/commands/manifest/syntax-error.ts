@@ -1,6 +1,5 @@
 import type { YAMLParseError } from 'yaml'
 import { findOddSpaces, oddSpaceAdvice } from '../../../std/odd-spaces'
-import { misalignedLine } from './misaligned'
 
 /** A YAML syntax error, with a message for the user and its offsets in the text. */
 export interface YamlSyntaxError {
@@ -9,12 +8,13 @@ export interface YamlSyntaxError {
   readonly end: number
 }
 
-/** Advice for the user, by the parser's error code. Other codes keep the parser's own message. */
+/** Advice for the user, by the parser's error code. For other codes, the slip may be on any line. */
 const MESSAGE_BY_CODE: { readonly [code in YAMLParseError['code']]?: string } = {
   TAB_AS_INDENT: 'Use spaces instead of tabs for indentation.',
   BAD_ALIAS: 'Put this value in quotes. Without them, * refers to an anchor.',
-  MULTILINE_IMPLICIT_KEY: 'Expected “key: value”. Is a colon missing?',
 }
+
+const UNREADABLE = "This isn't valid YAML. The mistake is on this line, or near it."
 
 export const NOT_AN_OBJECT = 'A document must be an object with apiVersion and kind.'
 
@@ -28,8 +28,6 @@ const LINE_PATTERNS: readonly (readonly [pattern: RegExp, message: string])[] = 
     /<<-?\s*['"]?\w+|^\s*[$%]\s+\w|^\s*(kubectl|cat|helm|sudo)\s/,
     'This is a shell command, not YAML. Keep the manifest only.',
   ],
-  [/^\s*-[A-Za-z]\w*:(\s|$)/, 'Add a space after the dash.'],
-  [/^\s*(- )?[A-Za-z]\w*:[^\s:/]+$/, 'Add a space after the colon.'],
 ]
 
 export function explainSyntaxError(
@@ -48,9 +46,6 @@ export function explainSyntaxError(
   if (odd) return odd
   const quote = /^Missing closing (.)quote/.exec(message)?.[1]
   if (quote) return unclosedQuote(text, quote, start)
-  const mayBeMisaligned = code !== 'TAB_AS_INDENT' && code !== 'BAD_SCALAR_START'
-  const misaligned = mayBeMisaligned && misalignedLine(text, lineStart)
-  if (misaligned) return misaligned
   return { message: messageFor(code, message, line), start, end }
 }
 
@@ -73,7 +68,7 @@ function messageFor(code: YAMLParseError['code'], message: string, line: string)
   }
   const [, closing] = /sufficiently indented and end with a (.)/.exec(message) ?? []
   if (closing) return `A list or map above this line isn't closed. Add the missing ${closing}.`
-  return MESSAGE_BY_CODE[code] ?? message
+  return MESSAGE_BY_CODE[code] ?? UNREADABLE
 }
 
 /**

@@ -14,6 +14,7 @@ import { fileTabs } from '../awaited/awaited'
 import { readDrafts } from '../drafts/read-drafts'
 import { enqueue, queueOf } from '../edits/replace-text'
 import { kubectlNamespace } from '../run/kubectl-namespace'
+import { syntaxMessages } from '../run/objects'
 import type { Tab } from '../tabs/tab-storage'
 import { hasUserContent } from '../tabs/tabs'
 import { textKind } from '../text/text-kind'
@@ -47,7 +48,8 @@ async function parse(session: Session, { name, text }: NamedText): Promise<Parse
     const manifest = await client.parse(text)
     const reader = { parse: async () => manifest, locate: async () => [] }
     const drafts = await readDrafts(text, { client: reader, defaultNamespace })
-    const [error] = manifest.errors
+    const [first] = await syntaxMessages(client, text, manifest.errors)
+    const error = first && { message: first.text, range: first.range }
     const parsed = { key, drafts, error }
     // After a timeout, the next try may succeed.
     if (!error) parsedCacheOf(session).set(name, parsed)

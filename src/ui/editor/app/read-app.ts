@@ -6,11 +6,11 @@ import { NOT_AN_OBJECT } from '../../commands/manifest/syntax-error'
 import type { Session } from '../../session/owners/session'
 import { saveChartTabs } from '../chart/charts'
 import type { FileRange, Message } from '../run/message'
-import { flattenLists, type LocatedObject, refuse } from '../run/objects'
+import { flattenLists, type LocatedObject, refuse, syntaxMessages } from '../run/objects'
 import type { FieldLocation } from '../run/problems'
 import type { Plan } from '../run/submit'
 
-type Client = Pick<ManifestClient, 'parse' | 'locate'>
+type Client = Pick<ManifestClient, 'parse' | 'locate' | 'review'>
 type Source = AppManifests['sources'][number]
 
 /** Saves the app's tabs. Returns what kubectl will read, or else the reasons not to run it. */
@@ -64,7 +64,11 @@ async function parseSources(client: Client, sources: readonly Source[]) {
   const errors: Message[] = []
   for (const source of sources) {
     const parsed = await client.parse(source.text)
-    for (const { message, range } of parsed.errors) {
+    for (const { text: message, range } of await syntaxMessages(
+      client,
+      source.text,
+      parsed.errors,
+    )) {
       const text = range ? message : `${source.path}: ${message}`
       errors.push({ tone: 'bad', text, range: range && { ...range, file: source.path } })
     }

@@ -17,8 +17,11 @@ import { uiStore } from '../../session/view/ui-state'
 import { type Draft, editorLinkOf } from '../../session/work/editor-link'
 import { chartsStore } from '../chart/charts'
 import { correctionOf } from '../edits/correction'
+import { isFirstText } from '../examples/first'
 import { LiveManifest } from '../notes/live-manifest'
 import { usePartners } from '../partners/use-partners'
+import { RepairBar } from '../repair/repair-bar'
+import { NO_REVIEW, type Review } from '../repair/review'
 import { kubectlNamespace } from '../run/kubectl-namespace'
 import { useShownEditor } from '../shown-editor'
 import { directoryOf, type Tab } from '../tabs/tab-storage'
@@ -51,11 +54,20 @@ export default function GraphLink({
   const selection = uiStore.use((state) => state.selection)
   const drafts = useValue(editorLinkOf(session).drafts)
   const [readSubject, setReadSubject] = useState<string>()
+  const [review, setReview] = useState(NO_REVIEW)
+  const broken = useMemo(() => review.documents.filter(({ isBroken }) => isBroken), [review])
   const source = useBeat()?.source
   const taught = useTaughtLine(drafts)
   const lit = (source && beatLine(source, drafts, session.cluster)) ?? taught
   usePartners(editor, drafts)
-  useEffect(() => publishDrafts(session, subject, setReadSubject), [session, subject])
+  useEffect(
+    () =>
+      publishDrafts(session, subject, (found) => {
+        setReadSubject(found && subject)
+        setReview(found ?? NO_REVIEW)
+      }),
+    [session, subject],
+  )
   useEffect(() => {
     if (!editor || drafts.length === 0) return
     // A reference counts as broken only once its target's kind is listed.
@@ -77,9 +89,10 @@ export default function GraphLink({
   return (
     <>
       {hasNotes && editor && readSubject === subject && (
-        <LiveManifest editor={editor} unit={subject} />
+        <LiveManifest editor={editor} unit={subject} broken={broken} />
       )}
-      <Corrections />
+      {editor && <RepairBar editor={editor} review={review} />}
+      {broken.length === 0 && <Corrections />}
     </>
   )
 }
@@ -125,7 +138,7 @@ function Corrections() {
 function publishDrafts(
   session: Session,
   subject: string,
-  onRead: (subject?: string) => void,
+  onRead: (review?: Review) => void,
 ): () => void {
   const { page } = session
   const { drafts } = editorLinkOf(session)
@@ -150,12 +163,13 @@ function publishDrafts(
   const read = async () => {
     const current = activeTab(tabsStore(page).getState())
     if (!isOpen || subjectOf(current) !== subject) return
-    const found =
-      (await readDirectory(current)) ??
-      (textKind(current) === 'manifest' ? await readText(current.text, true) : [])
-    if (!isOpen || activeTab(tabsStore(page).getState()).text !== current.text) return
+    const { text } = current
+    const isManifest = textKind(current) === 'manifest'
+    const found = (await readDirectory(current)) ?? (isManifest ? await readText(text, true) : [])
+    const documents = isManifest && !isFirstText(text) ? await client.review(text) : []
+    if (!isOpen || activeTab(tabsStore(page).getState()).text !== text) return
     drafts.set(found)
-    onRead(subject)
+    onRead({ text, documents })
   }
   const enqueue = () => {
     // The schema's chunk can fail to load. The next edit retries it.

@@ -33,17 +33,23 @@ export function correctionOf(session: Session, tab: Tab, typo: Typo): Correction
   const { name, text: before } = tab
   const after = correctText(before, typo)
   if (after === undefined) return undefined
-  const replace = async (texts: readonly [string, string]) => {
-    const { enqueue, replaceText } = await import('./replace-text')
-    return enqueue(session.page, () => replaceText(session, name, texts))
-  }
+  const [done, undone] = [`Changed ${typo.wrong} to ${typo.right}`, `Restored ${typo.wrong}`]
+  return { ...typo, run: () => editTab(session, name, { before, after, done, undone }) }
+}
+
+/** Replaces a tab's text as one Undo. `done` and `undone` begin the notices. */
+export async function editTab(
+  session: Session,
+  name: string,
+  { before, after, done, undone }: Record<'before' | 'after' | 'done' | 'undone', string>,
+): Promise<void> {
+  const { enqueue, replaceText } = await import('./replace-text')
+  const replace = (texts: readonly [string, string]) =>
+    enqueue(session.page, () => replaceText(session, name, texts))
   const undo = async () => {
-    if (await replace([after, before])) notify(session.page, `Restored ${typo.wrong} in ${name}.`)
+    if (await replace([after, before])) notify(session.page, `${undone} in ${name}.`)
   }
-  const run = async () => {
-    if (!(await replace([before, after]))) return
-    const text = `Changed ${typo.wrong} to ${typo.right} in ${name}. It takes effect at Apply.`
-    notifyDone(session, { text, isEdit: true, undo: { undoes: `restore ${name}`, undo } })
-  }
-  return { ...typo, run }
+  if (!(await replace([before, after]))) return
+  const text = `${done} in ${name}. It takes effect at Apply.`
+  notifyDone(session, { text, isEdit: true, undo: { undoes: `restore ${name}`, undo } })
 }

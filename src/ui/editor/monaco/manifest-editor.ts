@@ -18,6 +18,7 @@ import {
 import { existingModel, modelOf, replaceText } from './models'
 import { languageFor, monaco, TEMPLATE } from './monaco'
 import { createNoteSurface } from './note-surface'
+import { markChecks } from './offer-marks'
 import { createPartnerSurface } from './partner-surface'
 import { pasteRepaired, textAround } from './paste'
 import { monacoThemeName } from './themes'
@@ -141,6 +142,7 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
       const model = existingModel(page, id)
       if (model) markNotes(model, marks)
     },
+    markOffers: (offers) => markChecks(editor.getModel()!, { offers }),
     markLines: (marks) => lineMarks.set(lineDecorations(marks)),
     reveal({ first, last }) {
       editor.setScrollLeft(0)

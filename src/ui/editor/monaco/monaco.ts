@@ -50,6 +50,7 @@ import editorWorkerUrl from './editor.worker?worker&url'
 import { onSchemaRequest, whenFirstUsed } from './first-use'
 import { type Kind, kubernetesJsonSchema, manifestKinds, SCHEMA_URI } from './json-schema'
 import { registerKindCompletion } from './kind-completion'
+import { markChecks } from './offer-marks'
 import { onEnterRules } from './on-enter'
 import { templateLanguage } from './template-language'
 import { defineThemes } from './themes'
@@ -137,14 +138,12 @@ function forMonacoYaml(
       monaco.languages.registerCodeActionProvider(selector, withClosestCorrections(provider)),
   }
   // Don't report missing required fields in an empty document, which kubectl ignores.
-  const setModelMarkers: typeof monaco.editor.setModelMarkers = (model, owner, markers) =>
-    monaco.editor.setModelMarkers(
-      model,
-      owner,
-      markers
+  const setModelMarkers: typeof monaco.editor.setModelMarkers = (model, _owner, markers) =>
+    markChecks(model, {
+      checks: markers
         .filter((marker) => !isInEmptyDocument(model, marker.startLineNumber))
         .map(simplifyMarker),
-    )
+    })
   const editor = { ...monaco.editor, createWebWorker, setModelMarkers }
   return { ...monaco, languages, editor } as unknown as typeof monaco
 }

@@ -1,6 +1,7 @@
 // The active tab's notes, its folded objects, and the objects that were removed from its text.
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import { behaviorAnnotation, parseBehavior } from '../../../lab/calls/behavior'
+import type { ReviewedDocument } from '../../commands/manifest/manifest-protocol'
 import { behaviorOf } from '../../kinds/graph/behavior-edit'
 import { annotationErrors } from '../../kinds/graph/call-edit'
 import { annotationPath } from '../../kinds/graph/calls'
@@ -27,19 +28,20 @@ interface Props {
   readonly editor: TextEditor
   /** The id of the tab, or the directory of its app. */
   readonly unit: string
+  readonly broken: readonly ReviewedDocument[]
 }
 
-export function LiveManifest({ editor, unit }: Props) {
+export function LiveManifest({ editor, unit, broken }: Props) {
   const session = useSession()
   const link = editorLinkOf(session)
   const [drafts, corrections] = [useValue(link.drafts), useValue(link.corrections)]
   const graph = useValue(graphOf(session).declared)
   const predictions = usePredictions(drafts)
-  const notes = useLineNotes(
-    drafts,
-    predictions,
-    useMemo(() => mistakesOf(graph, drafts), [graph, drafts]),
-  )
+  const mistakes = useMemo(() => mistakesOf(graph, drafts), [graph, drafts])
+  // A broken document may define what its neighbors refer to, and its own notes follow from its slip.
+  const isInDoubt = ({ line, type }: LineNote) =>
+    broken.some(({ lines }) => type === 'mistake' || (lines.first <= line && line <= lines.last))
+  const notes = useLineNotes(drafts, predictions, mistakes).filter((note) => !isInDoubt(note))
   const { surface } = editor
   useFolding(editor, drafts, notes)
   const text = drafts.find((draft) => draft.text)?.text ?? ''

@@ -14,6 +14,9 @@ import {
 export function withHint(problem: FieldProblem, object: unknown, schema: SchemaData): FieldProblem {
   if (problem.message.startsWith('no matches for kind')) return kindHint(problem, object, schema)
   const { path, message } = problem
+  if (message.includes('illegal base64 data') && path[0] === 'data') {
+    return { ...problem, message: appendHint(message, 'For plain text, use stringData.') }
+  }
   if (/unknown field/.test(message) && !ownerNear(path, object, schema))
     return withSpelling(problem, String(path.at(-1)), siblingFields(path, object, schema))
   return { ...problem, message: appendHint(message, hintFor(problem, object, schema)) }
@@ -43,7 +46,7 @@ function withSpelling(problem: FieldProblem, wrong: string, words: Iterable<stri
   return { ...problem, message, typo: { wrong, right } }
 }
 
-function appendHint(message: string, hint: string | undefined): string {
+export function appendHint(message: string, hint: string | undefined): string {
   if (!hint) return message
   return `${message}${/[.?!]$/.test(message) ? '' : '.'} ${hint}`
 }
@@ -53,6 +56,7 @@ function hintFor(
   object: unknown,
   schema: SchemaData,
 ): string | undefined {
+  if (isComposeVolume(path, object)) return COMPOSE_VOLUME
   if (/unknown field/.test(message)) {
     const owner = ownerNear(path, object, schema)
     return `Check its indentation, because ${path.at(-1)} is a field of ${owner}.`
@@ -65,6 +69,16 @@ function hintFor(
   if (/[“”„‘’‚]/.test(value)) return `This text has curly quotes. ${CURLY_QUOTES}`
   const isQuoted = /cannot unmarshal string .* of type (u?int\d*|float\d*|bool)/.test(message)
   return isQuoted && /^(-?[\d.]+|true|false)$/.test(value) ? 'Remove the quotes.' : undefined
+}
+
+const COMPOSE_VOLUME =
+  "That is Docker Compose's form. Use volumeMounts in the container, and volumes in the pod."
+
+/** Whether the path leads to, or into, a list of volumes with an item such as `./data:/data`. */
+function isComposeVolume(path: FieldPath, object: unknown): boolean {
+  const end = path.findLastIndex((step) => step === 'volumes' || step === 'volumeMounts') + 1
+  const list = end > 0 && path.slice(0, end).reduce<unknown>(childAt, object)
+  return Array.isArray(list) && list.some((item) => typeof item === 'string' && item.includes(':/'))
 }
 
 /** Names the field that would own an unknown field if that were indented differently, if any. */

@@ -12,6 +12,8 @@ export type FileRange = TextRange & { readonly file?: string | undefined }
 export interface Message extends Pick<FieldProblem, 'typo'> {
   readonly tone: 'good' | 'plain' | 'bad' | 'note'
   readonly text: string
+  /** The API server's message without the editor's hint. Undefined for other messages. */
+  readonly bareText?: string
   readonly range?: FileRange
   /**
    * The object to open in the inspector when the message is clicked. Undefined if there is none.

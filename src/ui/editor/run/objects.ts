@@ -1,6 +1,10 @@
 import { composeAdvice, isComposeText } from '../../../transfer/app/compose'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
-import type { ManifestDocument, TextRange } from '../../commands/manifest/parse-manifest'
+import type {
+  ManifestDocument,
+  ManifestError,
+  TextRange,
+} from '../../commands/manifest/parse-manifest'
 import type { LineSpan } from '../text/text-editor'
 import type { Message } from './message'
 
@@ -40,12 +44,7 @@ export async function parseManifestObjects(
     return refuse([{ tone: 'bad', text: `This is a Docker Compose file. ${composeAdvice}` }])
   }
   const parsed = await client.parse(text)
-  if (parsed.errors.length > 0) {
-    const errors = parsed.errors.map(
-      ({ message, range }): Message => ({ tone: 'bad', text: message, range }),
-    )
-    return refuse(errors)
-  }
+  if (parsed.errors.length > 0) return refuse(await syntaxMessages(client, text, parsed.errors))
   const documents = parsed.documents.filter(
     ({ lines }) => !span || (lines.first <= span.last && lines.last >= span.first),
   )
@@ -60,6 +59,16 @@ export async function parseManifestObjects(
   if (!span) return { ok: true, objects }
   const { last } = documents.at(-1)?.lines ?? first.lines
   return { ok: true, objects, lines: { first: first.lines.first, last } }
+}
+
+/** Returns the messages of a text's syntax errors, each at its slip if that has a repair. */
+export async function syntaxMessages(
+  client: Pick<ManifestClient, 'review'>,
+  text: string,
+  errors: readonly ManifestError[],
+): Promise<readonly Message[]> {
+  if (errors.length === 0) return []
+  return (await import('../repair/review-errors')).reviewSyntaxErrors(client, text, errors)
 }
 
 export function refuse(errors: readonly Message[]): Extract<ParseObjectsResult, { ok: false }> {

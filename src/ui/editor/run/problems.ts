@@ -13,7 +13,7 @@ import type { LocatedObject } from './objects'
 
 export type FieldLocation = FieldRef & Pick<LocatedObject, 'file'>
 
-interface Problem extends Pick<Message, 'typo' | 'immutablePath'> {
+interface Problem extends Pick<Message, 'typo' | 'immutablePath' | 'bareText'> {
   readonly text: string
   /** The field that caused the error. `NO_LOCATION` if no line of the manifest is at fault. */
   readonly location: FieldLocation
@@ -58,6 +58,7 @@ export async function problemsOf(
       const outcome = position === 0 ? { outcome: 'refused' } : {}
       return {
         text: withLabel(message),
+        bareText: withLabel(problem.message),
         location: { file, document, path: [...itemPath, ...path] },
         ...outcome,
         ...(typo && { typo }),

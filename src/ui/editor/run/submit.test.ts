@@ -31,6 +31,7 @@ const client = {
   },
   locate: async (locations: readonly { document: number; path: readonly (string | number)[] }[]) =>
     locations.map(({ document, path }) => manifest.locate(document, path)),
+  review: async () => [],
 } as unknown as ManifestClient
 
 beforeAll(async () => {

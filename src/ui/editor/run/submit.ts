@@ -103,9 +103,10 @@ export async function submit(session: Session, options: SubmitOptions): Promise<
       ...(isCancelled ? [canceledMessage(outcomes.length, objects.length)] : []),
       ...(error === undefined ? [] : [{ tone: 'bad', text: error } as const]),
       ...mergeMissingNamespaces(
-        problems.map(({ text, outcome, typo, immutablePath }, index) => ({
+        problems.map(({ text, bareText, outcome, typo, immutablePath }, index) => ({
           tone: 'bad',
           text,
+          bareText,
           outcome,
           typo,
           immutablePath: action === 'apply' ? immutablePath : undefined,

@@ -27,7 +27,7 @@ import { type DeletionTarget, fetchLiveObjects, previewDeletion } from './deleti
 import { visitExample } from './example-visitors'
 import { openLessonTab, testLessonTab } from './lesson'
 import { type Message, needsAttention } from './message'
-import { parseManifestObjects } from './objects'
+import { parseManifestObjects, syntaxMessages } from './objects'
 import { noteMessages, type Plan, type Preview, type SubmitOptions, submit } from './submit'
 import { type Busy, type RunAction, useExclusiveRun } from './use-exclusive-run'
 import { type Outcomes, outcomeKeyOf, type SetOutcome, useOutcomes } from './use-outcomes'
@@ -98,7 +98,8 @@ export function useRuns(
     const { tab, ...work } = input
     const onProgress = progressOf(action, work)
     const run = { ...work, action, signal, onProgress }
-    const { messages, previews, accepted, outcomes } = await submit(session, run)
+    const { previews, accepted, outcomes, ...submitted } = await submit(session, run)
+    const messages = await reviewed(client, work, submitted.messages)
     if (action === 'apply') void visitExample(session, tab, outcomes)
     const notes = action === 'apply' ? noteMessages(await notesOn(work, accepted)) : []
     const failure = action === 'apply' ? failureText(messages, work) : undefined
@@ -256,6 +257,11 @@ async function openLesson(page: Page, setOutcome: SetOutcome): Promise<void> {
   setOutcome(id, await openLessonTab(page, text))
 }
 
+async function reviewed(client: ManifestClient, { sources }: Plan, messages: readonly Message[]) {
+  if (!messages.some(({ bareText }) => bareText)) return messages
+  return (await import('../repair/review-errors')).reviewRefusals(client, sources, messages)
+}
+
 /** Closes the editor in a small window, where it covers the stage. */
 function uncoverStage(page: Page): void {
   if (small.matches()) viewStore(page).getState().set({ editorOpen: false })
@@ -306,9 +312,7 @@ async function format(
   }
   const formatted = await client.format(before)
   if (!formatted.ok) {
-    const errors = formatted.errors.map(
-      ({ message, range }): Message => ({ tone: 'bad', text: message, range }),
-    )
+    const errors = await syntaxMessages(client, before, formatted.errors)
     setOutcome(tab, [...errors, { tone: 'plain', text: "The manifest wasn't formatted." }])
   } else if (tabsStore(page).getState().active === active && editor.text() === before) {
     editor.replace(formatted.text)

@@ -1,3 +1,4 @@
+import type { LineEdit } from '../../commands/manifest/manifest-protocol'
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import type { PasteContext } from '../../commands/manifest/pasted'
 import type { PartnerSurface } from '../partners/surface'
@@ -15,6 +16,22 @@ export const rangeOfLine = (line: number): TextRange => ({
   endLine: line,
   endColumn: Number.MAX_SAFE_INTEGER,
 })
+
+/** The first line of an edit, without its indentation. */
+export function rangeOfEdit({ line }: LineEdit, text: string): TextRange {
+  const content = text.split('\n', line)[line - 1] ?? ''
+  const startColumn = content.search(/[^ ]|$/) + 1
+  return { ...rangeOfLine(line), startColumn, endColumn: content.length + 1 }
+}
+
+/** The repair of a slip, or a suggested value. */
+export interface Offer {
+  readonly isRepair: boolean
+  /** The lines of its document. */
+  readonly lines: LineSpan
+  /** Its alternatives, the likeliest first. */
+  readonly edits: readonly LineEdit[]
+}
 
 /** A 1-based, inclusive range of lines. */
 export interface LineSpan {
@@ -113,6 +130,8 @@ export interface TextEditor {
   marksError(range: TextRange): boolean
   /** Underlines fields that have a note, such as those that are stored but not simulated. */
   markNotes(tab: string, marks: readonly TextMark[]): void
+  /** Marks the lines of the active tab that have an offer. Undefined for the textarea. */
+  markOffers?(offers: readonly Offer[]): void
   /** Replaces the graph's marks in the active tab. */
   markLines(marks: LineMarks): void
   /** Scrolls to lines, without moving the cursor or the focus. */

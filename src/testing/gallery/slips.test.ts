@@ -1,0 +1,64 @@
+// Makes slips of the hand in the examples' manifests, and checks the editor's repairs.
+import { expect, it } from 'vitest'
+import { examples } from '../../lessons/examples/catalog'
+import { randomStream } from '../../sim/random'
+import { jsonEqual } from '../../std/json-equal'
+import { loadSchema } from '../../ui/commands/manifest/kubernetes-schema'
+import { parseManifest } from '../../ui/commands/manifest/parse-manifest'
+import { inspect } from '../../ui/commands/manifest/repair/inspect'
+import { withLineEdit } from '../../ui/commands/manifest/repair/line-edit'
+import { textReviewer } from '../../ui/commands/manifest/repair/review-text'
+
+const SLIPS: readonly ((line: string) => string)[] = [
+  (line) => ` ${line}`,
+  (line) => `  ${line}`,
+  (line) => line.replace(/^ /, ''),
+  (line) => line.replace(/^ {2}/, ''),
+  (line) => line.replace(/:( |$)/, '$1'),
+  (line) => line.replace(/: (?=\S)/, ':'),
+  (line) => line.replace(/^( *)- /, '$1  '),
+  (line) => line.replace(/^( *)- /, '$1-'),
+  (line) => line.replace(/^( *)- /, '$1– '),
+  (line) => line.replace(/^( *) {2}(?=\w+:)/, '$1- '),
+]
+const SLIPS_PER_SEED = 100
+
+const schema = await loadSchema()
+const review = textReviewer(schema)
+const repairsOf = (text: string) => review(text).flatMap(({ repairs }) => repairs)
+const valuesOf = (text: string) => parseManifest(text).documents.map(({ value }) => value)
+/** A line of a block scalar is text, which no repair changes. */
+const documents = examples
+  .flatMap(({ yaml }) => yaml.split(/^---\n/m))
+  .filter((text) => /^kind:/m.test(text) && !/[:-] [|>]/.test(text))
+
+it('offers no repair for an example', () => {
+  const offers = examples.flatMap(({ id, yaml }) => repairsOf(yaml).map(({ line }) => [id, line]))
+  expect(offers).toEqual([])
+})
+
+it.each([1, 2, 3])('names the slipped line, and restores the meaning (seed %i)', (seed) => {
+  const random = randomStream(seed, 'slips')
+  const pick = <T>(list: readonly T[]) => list[random.below(list.length)]!
+  const verdicts = { restored: 0, otherLine: 0, otherMeaning: 0, none: 0 }
+  for (let count = 0; count < SLIPS_PER_SEED; ) {
+    const original = pick(documents)
+    const lines = original.split('\n')
+    const index = random.below(lines.length)
+    if (!/^\s*[^\s#]/.test(lines[index]!)) continue
+    const text = lines.with(index, pick(SLIPS)(lines[index]!)).join('\n')
+    const [repair] = repairsOf(text)
+    if (inspect(text, schema).faults.length === 0) {
+      expect(repair, text).toBeUndefined()
+      continue
+    }
+    count += 1
+    if (!repair) verdicts.none += 1
+    else if (!jsonEqual(valuesOf(withLineEdit(text, repair)), valuesOf(original)))
+      verdicts.otherMeaning += 1
+    else if (repair.line !== index + 1) verdicts.otherLine += 1
+    else verdicts.restored += 1
+  }
+  // A custom resource has no schema here, so a few slips have two equally good repairs.
+  expect(verdicts.restored, JSON.stringify(verdicts)).toBeGreaterThanOrEqual(97)
+})

@@ -1,0 +1,60 @@
+import { expect, it } from 'vitest'
+import { renderPage } from '../../../testing/page/page'
+import { setExercise } from '../../session/teaching/spoilers'
+
+const manifest = `apiVersion: v1
+kind: Pod
+metadata:
+  name: web
+  labels:
+    app: web
+spec:
+  containers:
+    - name: web
+      image: nginx:1.27
+      resources:
+        limits:
+          memory: 1Gi
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: web
+spec:
+  selector:
+    app: web
+  ports:
+    - port: 80
+`
+
+it('repairs a slip on request, blames no other line, and suggests a value', async () => {
+  const page = await renderPage({ spec: { masters: 1 } })
+  const offers = (text: string) => page.shows(() => expect(page.text('offers')).toContain(text))
+  const unparsed = manifest.replace('      image', '    image')
+  await page.write(unparsed)
+  await offers('Line 10: image belongs to the container. Indent it by 2 spaces.')
+  expect(page.texts('line-note').join()).not.toContain('no pods')
+  await page.click('apply')
+  await page.shows(() => expect(page.text('messages')).toContain("isn't valid YAML. line 10"))
+  await page.click('repair')
+  await page.shows(() => expect([page.has('repair'), page.has('messages')]).toEqual([false, false]))
+  await page.click('undo')
+  await offers('Line 10')
+
+  // The API server names the Pod's metadata, and creates the Service.
+  await page.write(manifest.replace('  name: web\n  labels:\n  ', 'name: web\nlabels:\n'))
+  await offers('Line 4: name belongs under metadata. Indent it and the next 2 lines by 2 spaces.')
+  await page.click('apply')
+  await page.until(() => expect(page.text('messages')).toContain('may not be empty line 4'))
+  await page.advance('5s')
+  expect(page.texts('line-note').join()).not.toMatch(/no pods|no endpoints/)
+
+  await page.write(manifest.replace('1Gi', '1GB'))
+  await offers('Use 1Gi')
+  await page.click('apply')
+  await page.until(() => expect(page.text('messages')).toMatch(/regular expression.*Use 1Gi/))
+  setExercise(page.owner, 0)
+  await page.shows(() => expect(page.has('suggested-value')).toBe(false))
+  await page.write(unparsed)
+  await offers('Line 10')
+})
