@@ -1,25 +1,15 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { parse, stringify } from 'yaml'
+import { stringify } from 'yaml'
 import { parsePlainYaml } from './plain-yaml'
-import { kubernetesScalars } from './yaml-scalars'
-
-const options = { version: '1.1', customTags: kubernetesScalars, uniqueKeys: false } as const
-
-function parseWithFullParser(text: string): unknown {
-  try {
-    return parse(text, options)
-  } catch {
-    return 'broken'
-  }
-}
+import { parseYamlDocuments } from './yaml-text'
 
 describe('plain YAML', () => {
   it('parses to the same value as with the full parser', () => {
     const line = fc
       .tuple(
         fc.integer({ min: 0, max: 3 }),
-        fc.constantFrom('', '- ', '-', '- - '),
+        fc.constantFrom('', '- ', '-', '- - ', '\u00a0\u00a0', '\t'),
         fc.constantFrom('', 'a: ', 'b:', 'c.d/e: ', 'yes: ', '"q": ', '? '),
         fc.constantFrom(
           '',
@@ -64,6 +54,7 @@ describe('plain YAML', () => {
           '---',
           'a\\b',
           '%x',
+          'x\r',
         ),
       )
       .map(([indent, dash, key, value]) => `${'  '.repeat(indent)}${dash}${key}${value}`)
@@ -71,7 +62,8 @@ describe('plain YAML', () => {
       fc.property(fc.array(line, { minLength: 1, maxLength: 6 }), (lines) => {
         const text = `${lines.join('\n')}\n`
         const plain = parsePlainYaml(text)
-        if (plain !== undefined) expect(plain).toEqual(parseWithFullParser(text))
+        if (plain !== undefined)
+          expect(parseYamlDocuments(text)).toEqual({ ok: true, value: [plain] })
       }),
       { numRuns: 5_000 },
     )

@@ -5,6 +5,7 @@ const unsupportedTags = ['binary', 'omap', 'pairs', 'set', 'timestamp']
 
 const INTEGER = /^[-+]?(?:0x[\da-f_]+|0o[0-7_]+|0b[01_]+|\d[\d_]*)$/i
 const FLOAT = /^[-+]?(?:\.\d+|\d[\d_]*(?:\.[\d_]*)?)(?:e[-+]?\d+)?$/i
+const KEYWORD_OR_NUMBER = /^(?:~|null|y|yes|n|no|true|false|on|off|)$|^[-+]?[.\d]/i
 
 /**
  * The `customTags` option that makes the `yaml` package, in version 1.1 mode, parse plain scalars
@@ -40,6 +41,16 @@ function numberTag(tag: ScalarTag, test: RegExp, resolve: (text: string) => numb
         ? node.source
         : (tag.stringify?.(node, ...context) ?? String(node.value)),
   }
+}
+
+/** The value of an unquoted scalar, by the same rules. */
+export function resolvePlainScalar(text: string): unknown {
+  if (!KEYWORD_OR_NUMBER.test(text)) return text
+  if (/^(?:~|null|Null|NULL|)$/.test(text)) return null
+  if (/^(?:[yY]|[yY]es|YES|[tT]rue|TRUE|[oO]n|ON)$/.test(text)) return true
+  if (/^(?:[nN]o?|NO|[fF]alse|FALSE|[oO]ff|OFF)$/.test(text)) return false
+  if (INTEGER.test(text)) return parseInteger(text)
+  return FLOAT.test(text) && Number.isFinite(parseDecimal(text)) ? parseDecimal(text) : text
 }
 
 function parseInteger(text: string): number {
