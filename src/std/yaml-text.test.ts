@@ -32,7 +32,23 @@ describe.each(Object.entries(nestings))('nested %s', (_, nested) => {
 it('rejects aliases that nest a value beyond the depth limit, or inside itself', () => {
   const wrapped = (inner: string) => `${'['.repeat(200)}${inner}${']'.repeat(200)}`
   expect(parseYaml(`a: &a ${wrapped('x')}\nb: ${wrapped('*a')}`)).toEqual(tooDeep)
-  expect(parseYaml('a: &a [*a, *a]')).toEqual(tooDeep)
+  expect(parseYaml('a: &a [*a, *a]')).toEqual({
+    ok: false,
+    error: "yaml: anchor 'a' value contains itself",
+  })
+})
+
+it('rejects aliases that expand exponentially', () => {
+  const text = `a0: &a0 x\n${lines(40, (level) => `b: &a${level + 1} [*a${level}, *a${level}]`)}`
+  expect(parseYaml(text)).toEqual({
+    ok: false,
+    error: 'yaml: document contains excessive aliasing',
+  })
+})
+
+it('accepts the escapes of JSON only in a JSON object', () => {
+  expect(parseYaml(String.raw`{"a": "\/"}`)).toMatchObject({ ok: true, value: { a: '/' } })
+  expect(parseYaml(String.raw`a: "\/"`).ok).toBe(false)
 })
 
 it('has the same depth limit for JSON', () => {

@@ -42,6 +42,9 @@ export function parseDocuments(text: string, name: string): YqDocument[] {
   if (!checked.ok) throw new JqError(`bad file '${name}': ${checked.error}`)
   const [header = ''] = /^(( *#.*|---)?\n)*/.exec(text) ?? []
   const [first, ...others] = parseAllDocuments(text.slice(header.length), yamlOptions)
+  // go-yaml accepts more than the `yaml` package does, such as too little indentation in brackets.
+  const isMisread = [first, ...others].some((document) => document?.errors.length)
+  if (isMisread) throw jqRefusal(refusedGap('field', 'YAML that breaks the specification'))
   return [new YqDocument(first, header), ...others.map((document) => new YqDocument(document))]
 }
 
