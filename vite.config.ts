@@ -57,7 +57,11 @@ export default defineConfig({
   },
   worker: {
     format: 'es',
-    rolldownOptions: { checks: { bundlerTimings: false } },
+    rolldownOptions: {
+      checks: { bundlerTimings: false },
+      // This keeps the `yaml` package's parser out of the engine's first script.
+      treeshake: { moduleSideEffects: [{ test: /yaml[\\/]browser/, sideEffects: false }] },
+    },
     plugins: () => [
       pageDescriptions(),
       workerChunks(),
