@@ -32,7 +32,7 @@ it('repairs a slip on request, blames no other line, and suggests a value', asyn
   const offers = (text: string) => page.shows(() => expect(page.text('offers')).toContain(text))
   const unparsed = manifest.replace('      image', '    image')
   await page.write(unparsed)
-  await offers('Line 10: image belongs to the container. Indent it by 2 spaces.')
+  await offers('Line 10: image belongs to the container. Indent it by 2 spaces more.')
   expect(page.texts('line-note').join()).not.toContain('no pods')
   await page.click('apply')
   await page.shows(() => expect(page.text('messages')).toContain("isn't valid YAML. line 10"))
@@ -43,7 +43,9 @@ it('repairs a slip on request, blames no other line, and suggests a value', asyn
 
   // The API server names the Pod's metadata, and creates the Service.
   await page.write(manifest.replace('  name: web\n  labels:\n  ', 'name: web\nlabels:\n'))
-  await offers('Line 4: name belongs under metadata. Indent it and the next 2 lines by 2 spaces.')
+  await offers(
+    'Line 4: name belongs under metadata. Indent it and the next 2 lines by 2 spaces more.',
+  )
   await page.click('apply')
   await page.until(() => expect(page.text('messages')).toContain('may not be empty line 4'))
   await page.advance('5s')

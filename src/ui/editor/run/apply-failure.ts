@@ -47,9 +47,15 @@ export function useApplyFailure(
   // biome-ignore lint/correctness/useExhaustiveDependencies: the failure stays with its session
   useEffect(() => {
     if (!latest?.failure || !tab) return
+    const { range } = latest.messages.find(({ tone }) => tone === 'bad') ?? {}
+    const reveal = () => {
+      if (range && !range.file && tabsStore(page).getState().active === tab)
+        editor.current?.reveal({ first: range.startLine, last: range.startLine })
+    }
+    // The messages shrink the editor, which Monaco measures at the end of the next frame.
+    requestAnimationFrame(() => requestAnimationFrame(reveal))
     const show = async () => {
       const shown = await editorAt(page, tab)
-      const { range } = latest.messages.find(({ tone }) => tone === 'bad') ?? {}
       // The editor is hidden until the next frame.
       requestAnimationFrame(() => (range ? goTo(range) : shown?.focus()))
     }

@@ -43,7 +43,7 @@ export function describeRepair({ edit, result }: Trial, isCertain: boolean): Wor
   if (change.type === 'move') {
     const below = lines.length === 2 ? 'the next line' : `the next ${lines.length - 1} lines`
     const moved = lines.length === 1 ? 'it' : `it and ${below}`
-    const amount = `${spaces(Math.abs(change.columns))}${change.columns < 0 ? ' less' : ''}`
+    const amount = `${spaces(Math.abs(change.columns))} ${change.columns < 0 ? 'less' : 'more'}`
     const label = change.columns < 0 ? 'Unindent' : 'Indent'
     return { sentence: `${belongs} Indent ${moved} by ${amount}.`, label }
   }

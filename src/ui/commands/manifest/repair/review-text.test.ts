@@ -51,10 +51,10 @@ describe('a repair', () => {
     [
       '          image',
       '        image',
-      '18: `image` belongs to the container. Indent it by 2 spaces.',
+      '18: `image` belongs to the container. Indent it by 2 spaces more.',
     ],
     ['\nspec:', '\n spec:', '7: `spec` belongs at the top level. Indent it by 1 space less.'],
-    ['  name: web', 'name: web', '4: `name` belongs under `metadata`. Indent it by 2 spaces.'],
+    ['  name: web', 'name: web', '4: `name` belongs under `metadata`. Indent it by 2 spaces more.'],
     ['\nmetadata:', '\nmetadata', '3: `metadata` needs a colon after it.'],
     ['image: nginx', 'image=nginx', '18: `image` needs a colon after it.'],
     ['image: nginx', 'image:nginx', '18: `image` needs a space after its colon.'],
@@ -72,7 +72,7 @@ describe('a repair', () => {
     [
       /^ {2}(?=name: web| *labels:\n {4}app| {2}app: web\nspec)/gm,
       '',
-      '4: `name` belongs under `metadata`. Indent it and the next 2 lines by 2 spaces.',
+      '4: `name` belongs under `metadata`. Indent it and the next 2 lines by 2 spaces more.',
     ],
   ])('undoes the change of %j to %j', (right, wrong, offer) => {
     const text = deployment.replace(right, wrong)
@@ -90,7 +90,7 @@ describe('a repair', () => {
     const text = deployment.replace('\nspec:', '\n   namespace: shop\nspec:')
     expect(offered(text)).toEqual([
       '7: `namespace` may belong under `metadata`. Indent it by 1 space less.',
-      '7: `namespace` may belong under `metadata.labels`. Indent it by 1 space.',
+      '7: `namespace` may belong under `metadata.labels`. Indent it by 1 space more.',
     ])
   })
 

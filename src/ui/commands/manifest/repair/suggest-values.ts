@@ -49,7 +49,7 @@ function nearestQuantity({ path, schema }: Field, wrong: string): Nearest {
     return isSlip ? [`${number}m`, 'A thousandth of a core is written `m`.'] : undefined
   }
   const right = `${number}${unit.toUpperCase()}i`
-  if (!parseQuantity(wrong).ok) return [right, `Kubernetes has no unit like that of \`${wrong}\`.`]
+  if (!parseQuantity(wrong).ok) return [right, `Kubernetes can't read \`${wrong}\`.`]
   // The API server writes a fraction of Gi in thousandths of bytes, which gives a long number.
   const isTiny = /(memory|storage|sizeLimit)$/.test(resource) && /^\d{1,5}m$/.test(wrong)
   return isTiny ? [right, 'A small `m` means thousandths of a byte.'] : undefined
