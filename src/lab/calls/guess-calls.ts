@@ -1,14 +1,13 @@
 // Decides which addresses in a container's configuration are calls, and which of those are required.
 import { groupBy } from '../../std/group-by'
-import { isPort } from '../../std/ports'
-import { type Address, addressesIn } from './addresses'
 import type { Call } from './call'
-import { isDatabase, isTelemetry, meaningOf, wordsOf } from './keys'
+import { isTelemetry, meaningOf, wordsOf } from './keys'
 import { locate, namesOf, type Scope, selects, targetKey } from './locate'
 import { maskPasswords } from './mask'
-import { isOtherProtocol, usualPort } from './protocol-ports'
+import { type Mention, mentionsIn } from './mentions'
+import { isOtherProtocol } from './protocol-ports'
 import { shortRepository } from './repository-patterns'
-import { type Setting, settingsOf } from './settings'
+import { settingsOf } from './settings'
 import { isTolerant } from './stand-in-images'
 
 const lineLengthMax = 200
@@ -22,28 +21,13 @@ const noHost =
 const siteCaller = /gateway|proxy|bff|load|traffic|bot\b|\btest|monitor/
 const frontEnd = /front|\bweb|\bui\b|portal|(^|,)(shop|site|store)(,|$)/
 const podName = /^[^.]+-\d+\./
-const webPorts: ReadonlyMap<string, number> = new Map(
-  Object.entries({ http: 80, ws: 80, https: 443, wss: 443 }),
-)
-
-interface Mention {
-  readonly setting: Setting
-  readonly address: Address
-}
 
 export function guessCalls(scope: Scope): readonly Call[] {
-  const settings = settingsOf(scope.caller)
-  const ports = portsByStem(settings)
-  const mentions = settings
-    .filter(({ key }) => !meaningOf(key).isNotCalled)
-    .flatMap((setting) =>
-      addressesIn(setting.key, setting.value).map((address) => ({ setting, address })),
-    )
-    .filter(({ address }) => !noHost.test(address.host))
+  const mentions = mentionsIn(settingsOf(scope.caller)).filter(({ host }) => !noHost.test(host))
   const bySource = groupBy(mentions, ({ setting }) => (setting.isBulk ? setting.path.join() : ''))
   const calls = [...bySource].flatMap(([source, all]) => {
-    const others = all.filter(({ address }) => !isOwn(scope, address))
-    const found = others.flatMap((mention) => guessCall(scope, mention, ports) ?? [])
+    const others = all.filter((mention) => !isOwn(scope, mention))
+    const found = others.flatMap((mention) => guessCall(scope, mention) ?? [])
     // An object that has the workload's own address is meant for other workloads too.
     const isShared = others.length < all.length
     return source === '' ? found : fromWholeObject(scope, found, isShared)
@@ -58,18 +42,7 @@ export function guessCalls(scope: Scope): readonly Call[] {
   )
 }
 
-/** Returns the values of keys such as `DB_PORT`, by their stem. */
-function portsByStem(settings: readonly Setting[]): ReadonlyMap<string, number> {
-  const ports = new Map<string, number>()
-  for (const { key, value } of settings) {
-    const words = wordsOf(key)
-    const port = Number(value)
-    if (words.at(-1) === 'port' && isPort(port)) ports.set(words.slice(0, -1).join(' '), port)
-  }
-  return ports
-}
-
-function isOwn({ caller, index }: Scope, { host }: Address): boolean {
+function isOwn({ caller, index }: Scope, { host }: Mention): boolean {
   const service = index.resolve(host, caller.namespace)?.service
   return service !== undefined && selects(service, caller)
 }
@@ -97,19 +70,10 @@ function fromWholeObject(scope: Scope, calls: readonly Call[], isShared: boolean
 }
 
 /** Undefined if the address is no call. */
-function guessCall(
-  scope: Scope,
-  { setting, address }: Mention,
-  ports: ReadonlyMap<string, number>,
-): Call | undefined {
-  const { key, type, path, from } = setting
-  const { host, scheme, isCertain } = address
+function guessCall(scope: Scope, mention: Mention): Call | undefined {
+  const { setting, host, port, likelyPort, isCertain, isData } = mention
+  const { key, type } = setting
   const { stem, isSite, isHost } = meaningOf(key)
-  const words = [...wordsOf(scheme), ...wordsOf(key)]
-  // `PORT` beside `HOST` is as often the program's own port.
-  const port = address.port ?? (stem ? ports.get(stem) : undefined) ?? webPorts.get(scheme)
-  const isData = isDatabase(words, port) && !webPorts.has(scheme)
-  const likelyPort = ports.get(stem) ?? usualPort(words)
   const location = locate(scope, { host, port, likelyPort, mustExist: isData && isCertain })
   const { target } = location
   const isFound = target.type === 'service'
@@ -122,12 +86,16 @@ function guessCall(
   if (isFound && target.name === 'kubernetes') return undefined
   const isReport = isTelemetry([...wordsOf(key), ...wordsOf(host.split('.')[0]!)]) && !isData
   const repository = shortRepository(String(scope.caller.container.image))
-  const line = setting.line && maskPasswords(setting.line).slice(0, lineLengthMax)
+  // The source of a call that fails is the setting to correct.
+  const wrong = target.type === 'wrong port' ? mention.portSetting : mention.hostSetting
+  const source = (!isFound && target.type !== 'not simulated' && wrong) || setting
+  const { path, from } = source
+  const line = source.line && maskPasswords(source.line).slice(0, lineLengthMax)
   const isHidden = target.type === 'not simulated' && from?.kind === 'Secret'
   return {
     ...(isHidden ? { host: from.key, port: undefined, target } : { host, ...location }),
-    isOptional: isReport || address.hasAlternatives || isTolerant(repository),
-    source: { type, name: key, line, path, from },
+    isOptional: isReport || mention.hasAlternatives || isTolerant(repository),
+    source: { type: source.type, name: source.key, line, path, from },
   }
 }
 

@@ -12,8 +12,8 @@ const weakHostWords =
   setOf(`api backend broker brokers connect h ip location master node nodes seeds service svc
   target upstream`)
 /** Words of keys whose address is for browsers, for other programs, or on a list of allowed peers. */
-const notCalledWords = setOf(`advertise advertised allow allowed allowlist audience bind browser
-  callback cookie cors csrf listen listener listeners origin origins public
+const notCalledWords = setOf(`advertise advertised allow allowed allowlist announce audience bind
+  browser callback cookie cors csrf listen listener listeners origin origins public
   react redirect referer return self trusted vite vue whitelist`)
 /** The last words of keys whose value is never an address. */
 const otherValueWords = setOf('description issuer key pass passwd password pwd secret title token')
@@ -58,7 +58,9 @@ export const meaningOf = memoize((key: string): KeyMeaning => {
   const last = words.at(-1) ?? ''
   const hasHostBefore = words.includes('host') && !['header', 'name', 'path', 'type'].includes(last)
   const isWeak = weakHostWords.has(last) || hasHostBefore || usualPort([last]) !== undefined
-  const isHost = hostWords.has(last) ? 'yes' : isWeak ? 'maybe' : 'no'
+  // `POD_IP` is the program's own address, but `REDIS_IP` is as good as `REDIS_HOST`.
+  const isStrong = hostWords.has(last) || (last === 'ip' && isDatabase(words, undefined))
+  const isHost = isStrong ? 'yes' : isWeak ? 'maybe' : 'no'
   const stem = hostWords.has(last) || weakHostWords.has(last) ? words.slice(0, -1) : words
   return {
     isHost: isHost === 'maybe' && isTelemetry(words) ? 'no' : isHost,

@@ -37,7 +37,11 @@ export function locate(scope: Scope, destination: Destination): Pick<Call, 'targ
   const { host, port, mustExist, likelyPort } = destination
   const resolve = (name: string) => scope.index.resolve(name, scope.caller.namespace)
   const named = resolve(host)
-  if (!named) return { target: notSimulated, port }
+  const { hostAliases = [], dnsConfig, hostname } = scope.caller.spec
+  // The pod's /etc/hosts also has its own name, and its search domains may complete any name.
+  const isAlias = hostAliases.some((one) => one.hostnames?.includes(host))
+  const mayResolve = !named?.service && (host === hostname || Boolean(dnsConfig?.searches?.length))
+  if (!named || isAlias || mayResolve) return { target: notSimulated, port }
   const { service, ...name } = named
   if (!service) return { target: missingTarget(scope, named, mustExist), port }
   const { selector, clusterIP, ports = [], externalName } = service.spec ?? {}

@@ -7,6 +7,7 @@ import {
 } from '../../api/machinery/service-host'
 import { editDistance } from '../../std/closest-word'
 import { groupBy } from '../../std/group-by'
+import { parseIpv4 } from '../../std/ipv4'
 import { memoize } from '../../std/memoize'
 import { isSystemNamespace } from '../spec/system-namespaces'
 import type { Services } from './call'
@@ -23,6 +24,10 @@ const topLevelDomain =
 /** Names of at least this length may have two typos. Shorter ones may have one. */
 const longNameLength = 10
 const nearMatchLengthMin = 4
+/** The API's address in the usual range of Services, which is a /16 in kind and a /12 in kubeadm. */
+const usualApiAddress = '10.96.0.1'
+const narrowRange = /^10\.96\./
+const wideRange = /^10\.(9[6-9]|10\d|11[01])\./
 
 export const namespaceOf = ({ metadata }: Service): string => metadata.namespace ?? 'default'
 
@@ -30,6 +35,7 @@ export const namespaceOf = ({ metadata }: Service): string => metadata.namespace
 const indexCache = new WeakMap<Services, ServiceIndex>()
 
 export class ServiceIndex {
+  readonly #byAddress: ReadonlyMap<string, readonly Service[]>
   readonly #byName: ReadonlyMap<string, readonly Service[]>
   readonly #byNamespace: ReadonlyMap<string, readonly Service[]>
 
@@ -40,6 +46,7 @@ export class ServiceIndex {
   }
 
   private constructor(services: Services) {
+    this.#byAddress = groupBy(services, ({ spec }) => spec?.clusterIP ?? '')
     this.#byName = groupBy(services, ({ metadata }) => metadata.name ?? '')
     this.#byNamespace = groupBy(services, namespaceOf)
   }
@@ -50,6 +57,7 @@ export class ServiceIndex {
 
   /** Undefined for a host outside the cluster. */
   resolve(host: string, from: string): ServiceName | undefined {
+    if (parseIpv4(host) !== undefined) return this.#resolveAddress(host, from)
     const names = resolveServiceHost(host, from)
     const likeliest = names[0] && this.#lookUp(names[0])
     if (!likeliest || likeliest.service || !host.includes('.')) return likeliest
@@ -61,6 +69,22 @@ export class ServiceIndex {
       this.#byNamespace.has(named.namespace) ||
       (direct && !topLevelDomain.test(named.namespace))
     return isInside ? named : undefined
+  }
+
+  /** An address of the Services' range that no Service has stands for a missing one of that name. */
+  #resolveAddress(address: string, from: string): ServiceName | undefined {
+    const [service] = this.#byAddress.get(address) ?? []
+    if (service) {
+      const namespace = namespaceOf(service)
+      const { name } = service.metadata
+      return isSystemNamespace(namespace) ? undefined : { namespace, name, service }
+    }
+    const isWide = [...this.#byAddress.keys()].some(
+      (one) => wideRange.test(one) && !narrowRange.test(one),
+    )
+    const isInRange =
+      this.#byAddress.has(usualApiAddress) && (isWide ? wideRange : narrowRange).test(address)
+    return isInRange ? { namespace: from, name: address, service: undefined } : undefined
   }
 
   #lookUp({ namespace, name }: ServiceHost): ServiceName {

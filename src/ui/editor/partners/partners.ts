@@ -65,6 +65,7 @@ function* callPairs(objects: readonly KubeObject[]): Iterable<Pair> {
     for (const [container, at] of containersAt(workload).filter(([one]) => callsInCopy(one))) {
       for (const call of findCalls({ ...pod, container }, services)) {
         if (call.target.type === 'not simulated' || call.source.type === 'demo') continue
+        if ('name' in call.source && /port$/i.test(call.source.name)) continue
         const origin = originOf(call, workload, at)
         const object = byId.get(origin.id)
         const service = byId.get(nodeId({ ...call.target, type: 'Service' }))
