@@ -5,6 +5,7 @@ import type { KeyValue } from '../../control-plane/etcd/rpc'
 import { diagnose } from '../../explain/diagnosis/diagnose'
 import type { Facts, Machinery } from '../../explain/diagnosis/facts'
 import { ObjectStore } from '../../explain/diagnosis/object-store'
+import { typeOf } from '../../explain/references/object-type'
 import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
 import { type Micros, millis, seconds } from '../../sim/time'
 import { jsonEqual } from '../../std/json-equal'
@@ -53,7 +54,8 @@ export class Diagnoser {
     const { sim, state } = this.#sources
     this.#refresh()
     const machinery = machineryOf(this.#sources, { ...state(), ...overrides })
-    return { now: sim.now, epochMs: sim.epochMs, objects: this.#objects, machinery }
+    const customObjects = () => [...this.#byKey.values()].filter((one) => typeOf(one).includes('.'))
+    return { now: sim.now, epochMs: sim.epochMs, objects: this.#objects, customObjects, machinery }
   }
 
   /**

@@ -60,6 +60,10 @@ export class DiagnosisContext {
     return this.#facts.isListed?.(kind, namespace) ?? true
   }
 
+  customObjects(): readonly KubeObject[] {
+    return this.#facts.customObjects?.() ?? []
+  }
+
   /** Undefined if there is no such machine, and on a real cluster. */
   machine(id: string): MachineState | undefined {
     return this.#machines.get(id)

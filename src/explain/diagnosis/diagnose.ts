@@ -27,6 +27,7 @@ import { claimVerdict } from './storage/claims'
 import { nameOf } from './verdict'
 import { autoscalerVerdict } from './workloads/autoscalers'
 import { cronJobVerdict, jobVerdict } from './workloads/jobs'
+import { manifestWarnings } from './workloads/manifest-warnings'
 import { skippedWorkOf, standInOf } from './workloads/remarks'
 import { workloadsOf } from './workloads/workload-list'
 import { barePodVerdict, workloadVerdict } from './workloads/workloads'
@@ -112,5 +113,7 @@ function describeObject(context: DiagnosisContext, object: KubeObject): Omit<Ent
     ...(standIn && { standIn }),
     ...(skippedWork && { skippedWork }),
   }
-  return { type, object: name, ...unlessApplying(context, verdict), ...own }
+  const found = type === 'workload' ? manifestWarnings(context, object) : []
+  const [first, ...warnings] = verdict.cause ? [unlessApplying(context, verdict), ...found] : found
+  return { type, object: name, ...(first ?? verdict), ...(warnings[0] && { warnings }), ...own }
 }

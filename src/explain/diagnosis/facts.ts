@@ -4,6 +4,7 @@ import type { TimerSetting } from '../../api/deadline'
 import type { Pod } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import type { RequestQueue } from '../../api/kubelet-stats'
+import type { KubeObject } from '../../api/object'
 import type { ServerCall } from '../../lab/calls/call'
 import type { ProcessFault, UnitBlock } from '../../lab/diagnosis/process-faults'
 import type { ClusterSpec } from '../../lab/spec/spec'
@@ -20,6 +21,8 @@ export interface Facts {
   readonly objects: ObjectStore
   /** Whether `objects` has all objects of a kind in a namespace. Undefined means that it has. */
   isListed?(kind: string, namespace: string | undefined): boolean
+  /** Searches for the objects of custom kinds, which `objects` lacks. Undefined on a real cluster. */
+  customObjects?(): readonly KubeObject[]
   /** Undefined for a real cluster, of which only the API's objects are known. */
   readonly machinery?: Machinery | undefined
 }

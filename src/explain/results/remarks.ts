@@ -2,7 +2,7 @@
 import { originOf } from '../../lab/diagnosis/alarms'
 import { traitsOf } from '../../lab/diagnosis/causes'
 import { type Diagnosis, type Entry, entryOf } from '../../lab/diagnosis/diagnosis'
-import { longText } from '../../lab/diagnosis/text'
+import { longText, remarksIn } from '../../lab/diagnosis/text'
 import { groupBy } from '../../std/group-by'
 import { jsonEqual } from '../../std/json-equal'
 import type { ActionGroup } from './action-group'
@@ -30,8 +30,8 @@ export function warningsOf(
   const isNews = ({ id, cause }: Entry) =>
     traitsOf(cause).warns === 'always' ||
     (traitsOf(cause).warns === 'whenTouched' && touched.has(id)) ||
-    !jsonEqual(cause, entryOf(earlier, id)?.cause)
-  const found = entries.filter((one) => one.state === 'ok' && traitsOf(one.cause).warns)
+    !remarksIn(entryOf(earlier, id)).some((one) => jsonEqual(cause, one.cause))
+  const found = entries.flatMap(remarksIn).filter(({ cause }) => traitsOf(cause).warns)
   return [...groupBy(found, originOf).values()]
     .map((same) => same.find(({ type }) => type === 'machine') ?? (same[0] as Entry))
     .filter(isNews)
@@ -42,15 +42,17 @@ export function standInText(
   { changes, earlier }: ActionGroup,
   { entries }: Diagnosis,
 ): string | undefined {
-  const images = new Set(
-    entries.flatMap(({ id, standIn }) =>
-      standIn && changes.has(id) && standIn !== entryOf(earlier, id)?.standIn ? standIn : [],
-    ),
+  const started = entries.filter(
+    ({ id, standIn }) => standIn && changes.has(id) && standIn !== entryOf(earlier, id)?.standIn,
   )
-  if (images.size > 1) return `Stand-ins run in place of ${images.size} unknown images.`
-  return images.size > 0
-    ? `A stand-in runs in place of the unknown image ${[...images]}.`
-    : undefined
+  const images = new Set(started.map(({ standIn }) => standIn))
+  if (images.size === 0) return undefined
+  const which =
+    images.size > 1
+      ? `Stand-ins run in place of ${images.size} unknown images.`
+      : `A stand-in runs in place of the unknown image ${[...images]}.`
+  if (started.every(({ object }) => object?.kind.endsWith('Job'))) return which
+  return `${which} A stand-in counts as working if requests reach it. Your code doesn't run, so Kubarium can't see calls that are only there.`
 }
 
 /** Undefined unless one of the group's workloads has succeeded only because of a guess. */

@@ -81,7 +81,10 @@ export function locateData(spec: PodSpec, server: Server): DataDirectory | undef
   const mounts = mountsOf(spec, container)
   const usual = defaultDirectory(server) ?? mounts.find(({ at }) => at === product.directory)?.at
   const moved = product.movedBy && settingOf(server, product.movedBy)
-  const path = trimSlash(moved?.replace(/^\.\/?$/, usual ?? '') ?? usual ?? '')
+  // Redis writes to its working directory.
+  const start =
+    (product.family === 'redis' && !isBitnami(container) && container.workingDir) || usual
+  const path = trimSlash(moved?.replace(/^\.\/?$/, start ?? '') ?? start ?? '')
   if (!literalPath.test(path)) return undefined
   const mount = mounts.find(({ at }) => isWithin(path, at))
   // The image's own `VOLUME` hides a volume that is mounted above it.

@@ -170,6 +170,7 @@ export const containerCauses = {
       'data not on volume',
       `The data of ${data.workload} is lost with its pod, because ${data.path} isn't on volume ${data.volume}.${data.hidden ? ` The image's own VOLUME covers that part of ${data.hidden}.` : ''}`,
     ],
+    marksField: true,
     warns: 'whenTouched',
   }),
   /** `holder` is a variable's name, `command` or `args`, and `reason` a clause. */

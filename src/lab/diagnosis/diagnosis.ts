@@ -117,6 +117,8 @@ export interface Entry extends Verdict {
   readonly object?: StepObject | undefined
   /** Undefined unless the entry is a workload's. */
   readonly counts?: Counts | undefined
+  /** The mistakes in a workload's manifest other than `cause`. Undefined if there are none. */
+  readonly warnings?: readonly Verdict[]
   /** The image for which a workload runs a stand-in. Undefined if its programs are known. */
   readonly standIn?: string
   /** What a workload's succeeded pod didn't really run, such as `pg_dump`. */

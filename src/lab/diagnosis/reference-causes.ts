@@ -1,5 +1,6 @@
 // The causes that lie between objects: references, endpoints, routes, claims and metrics.
 
+import { parseIpv4 } from '../../std/ipv4'
 import { formatCount, formatList } from '../explanations/words'
 import { type LostForward, lostForwardText } from '../traffic/port-forward'
 import { row, type Table, waitingFor, waitingForMachines } from './cause-row'
@@ -17,9 +18,41 @@ export const referenceCauses = {
   missingObject: row({
     words: ({ kind, name, elsewhere }: { kind: string; name: string; elsewhere?: string }) => [
       `no such ${kind}`,
-      `${kind} ${name} doesn't exist${elsewhere ? ` in this namespace. There is one in ${elsewhere}` : ''}.`,
+      kind === 'Service' && parseIpv4(name) !== undefined
+        ? `No Service has the address ${name}. Use the Service's name instead.`
+        : `${kind} ${name} doesn't exist${elsewhere ? ` in this namespace. There is one in ${elsewhere}` : ''}.`,
     ],
     isMendable: true,
+  }),
+  notOperated: ({ name }: { name: string }) => [
+    `needs ${name}`,
+    `Service ${name} doesn't exist. An operator may create it.`,
+  ],
+  /** A remark. */
+  localDatabase: row({
+    words: ({ workload, setting, host }: { workload: string; setting: string; host: string }) => [
+      `${host} is this pod`,
+      `${setting || 'An argument'} names ${host}, but the pod of ${workload} has no database container. Use the name of the database's Service.`,
+    ],
+    marksField: true,
+    warns: 'whenTouched',
+  }),
+  /** A remark. */
+  guessedPort: row({
+    words: (ports: { service: string; targetPort: number; containerPort: number }) => [
+      `port ${ports.targetPort} or ${ports.containerPort}?`,
+      `Service ${ports.service} has the targetPort ${ports.targetPort}, but its pod has the containerPort ${ports.containerPort}. The stand-in listens on both. Check that your program listens on ${ports.targetPort}.`,
+    ],
+    marksField: true,
+    warns: 'whenTouched',
+  }),
+  /** A remark. */
+  unseenCalls: row({
+    words: ({ service }: { service: string }) => [
+      'no endpoints',
+      `Service ${service} has no pods, and Kubarium can't see whether your code calls it.`,
+    ],
+    warns: 'whenNew',
   }),
   /** No setting names `host`, which is the program's default. */
   noDatabase: row({

@@ -77,13 +77,27 @@ export function problemsOf({ entries }: Diagnosis): readonly Entry[] {
   return problems.filter(({ via }) => via === undefined || !ids.has(via))
 }
 
+/** Returns an entry's own remark and its further warnings, each as an entry that is `ok`. */
+export function remarksIn(entry: Entry | undefined): readonly Entry[] {
+  if (!entry) return []
+  const { id, type, object, state, cause, warnings = [] } = entry
+  const others = warnings.map((one) => ({ id, type, object, ...one }))
+  return state === 'ok' && cause ? [entry, ...others] : others
+}
+
+/** Returns those of an entry's remarks whose field the editor marks. */
+export const markedRemarksOf = (entry: Entry | undefined): readonly Entry[] =>
+  remarksIn(entry).filter(({ cause }) => traitsOf(cause).marksField)
+
 /** The output of `lab diagnose`: a line for each entry. */
 export function formatDiagnosis({ entries }: Diagnosis, now: Micros): string {
   const width = Math.max(...entries.map(({ id }) => id.length))
   return entries
     .map((entry) => {
-      const source = entry.source ? ` [${sourceText(entry.source)}]` : ''
-      const line = `${entry.id.padEnd(width)}  ${entry.state.padEnd(7)}  ${longText(entry, now)}${source}`
+      const texts = [entry, ...(entry.warnings ?? [])].map(
+        (one) => `${longText(one, now)}${one.source ? ` [${sourceText(one.source)}]` : ''}`,
+      )
+      const line = `${entry.id.padEnd(width)}  ${entry.state.padEnd(7)}  ${texts.join(' ')}`
       // A message can have line breaks, and a user's text can have control characters.
       return `${line.replace(/\p{Cc}+/gu, ' ').trimEnd()}\n`
     })

@@ -5,6 +5,7 @@ import type { KubeObject } from '../../../api/object'
 import { callsAnnotation } from '../../../lab/calls/annotation'
 import type { Call, CallSource } from '../../../lab/calls/call'
 import { findCalls } from '../../../lab/calls/find-calls'
+import { mayCreate } from '../../../lab/calls/operators'
 import { isStandIn } from '../../../lab/calls/stand-in-images'
 import type { Source, Verdict } from '../../../lab/diagnosis/diagnosis'
 import type { Micros } from '../../../sim/time'
@@ -116,9 +117,14 @@ export function brokenCallVerdict(
   if (!call || !('name' in call.target)) return undefined
   const service = serviceOf(context, call)
   const source = callSource(context, container, call)
-  if (!service) return stuck(missingObject(context, 'Service', call.target.name), source)
+  const { target } = call
+  const isOperated = !service && context.customObjects().some((one) => mayCreate(one, target))
+  // The line that names an operator's Service may be right.
+  if (isOperated)
+    return stuck({ type: 'notOperated', name: target.name }, context.podSource(container.pod))
+  if (!service) return stuck(missingObject(context, 'Service', target.name), source)
   const others = (service.spec.ports ?? []).map(({ port }) => String(port))
-  const owner = `Service ${call.target.name}`
+  const owner = `Service ${target.name}`
   return stuck(
     { type: 'missingPart', owner, noun: 'port', value: String(call.port), others },
     source,

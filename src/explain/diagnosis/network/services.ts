@@ -36,6 +36,7 @@ import {
 } from './endpoints'
 import { addressVerdict } from './external-addresses'
 import { callersOf, policyVerdict } from './policies'
+import { guessedPortRemark, mayHaveUnseenCalls } from './stand-in-remarks'
 
 /** kubeadm has installed CoreDNS this long after the cluster's first objects. */
 const installTime = seconds(20)
@@ -68,6 +69,7 @@ export function serviceVerdict(context: DiagnosisContext, service: Service): Ver
     verdict ??
     scaledDownRemark(context, service, slices) ??
     slowServiceVerdict(context, service) ??
+    guessedPortRemark(context, service, slices) ??
     addressVerdict(context, service) ??
     ok
   )
@@ -85,7 +87,10 @@ function scaledDownRemark(
   )
   if (!found) return undefined
   const workload = `${found.kind} ${found.metadata.name}`
-  return remark({ type: 'scaledToZero', workload }, fieldSource(found, ['spec', 'replicas']))
+  const source = fieldSource(found, ['spec', 'replicas'])
+  return mayHaveUnseenCalls(context, service)
+    ? remark({ type: 'unseenCalls', service: service.metadata.name }, source)
+    : remark({ type: 'scaledToZero', workload }, source)
 }
 
 function portVerdict(

@@ -4,10 +4,9 @@ import type {
   PersistentVolume,
   PersistentVolumeClaim,
   Pod,
-  PodSpec,
   Volume,
 } from '../../../api/generated/core-v1'
-import { isWithin, locateData, mountsOf } from '../../../lab/calls/data-directory'
+import { isWithin, locateData, mountsOf, settingsText } from '../../../lab/calls/data-directory'
 import { mountedFilesOf } from '../../../lab/calls/settings'
 import { findServer } from '../../../lab/calls/store-products'
 import type { Verdict } from '../../../lab/diagnosis/diagnosis'
@@ -18,20 +17,18 @@ import { callerOf, variablesIn } from '../containers/variables'
 import type { DiagnosisContext } from '../context'
 import { remark } from '../verdict'
 
-/** Keyed weakly by the spec, because a search compares each image with every product's names. */
-const serverCache = new WeakMap<PodSpec, ReturnType<typeof findServer>>()
 /** A shell's exit code for a file that can't be executed. */
 const notExecutableCode = 126
+const otherPurpose = /backup|archive|\blogs?\b|conf|cert|tls|init/i
 const deniedAccess = /permission denied|on a read-only directory/i
 
 const isPersistent = (volume: Volume) =>
   volume.persistentVolumeClaim ?? volume.hostPath ?? volume.nfs
 
 /** Finds a database whose pod has a persistent volume, but whose data directory isn't on one. */
-export function dataRemark(context: DiagnosisContext, pod: Pod | undefined): Verdict | undefined {
-  if (!pod?.spec.volumes?.some(isPersistent)) return undefined
-  if (!serverCache.has(pod.spec)) serverCache.set(pod.spec, findServer(pod.spec.containers))
-  const server = serverCache.get(pod.spec)
+export function dataRemark(context: DiagnosisContext, pod: Pod): Verdict | undefined {
+  if (!pod.spec.volumes?.some(isPersistent)) return undefined
+  const server = findServer(pod.spec.containers)
   if (!server) return undefined
   const containers = podContainers(pod)
   const own = containers.find(({ spec }) => spec === server.container)!
@@ -39,15 +36,24 @@ export function dataRemark(context: DiagnosisContext, pod: Pod | undefined): Ver
   const config = mountedFilesOf(callerOf(context.objects, own))
     .map(({ text }) => text)
     .join('\n')
-  const data = locateData(pod.spec, { ...server, container: { ...own.spec, env }, config })
+  const configured = { ...server, container: { ...own.spec, env }, config }
+  const data = locateData(pod.spec, configured)
   if (!data || data.volume) return undefined
   const { path, hiddenMount: hidden } = data
-  const mount = mountsOf(pod.spec, own.spec).find(
-    (one) => one.isLasting && one.at === (hidden ?? one.at),
+  const lasting = mountsOf(pod.spec, own.spec).filter(({ isLasting }) => isLasting)
+  const suspects = lasting.filter(({ name, at }) =>
+    hidden ? at === hidden : !otherPurpose.test(`${name} ${at}`),
   )
+  // A setting that the table of products lacks may move the data to the mount.
+  const words = settingsText(configured).split(/[\s="':;]+/)
+  if (!hidden && suspects.some(({ at }) => words.some((word) => isWithin(word, at))))
+    return undefined
+  const [mount] = suspects
   const used = containers.flatMap(({ spec }) => spec.volumeMounts ?? []).map(({ name }) => name)
   const volume =
-    mount ?? pod.spec.volumes.find((one) => isPersistent(one) && !used.includes(one.name))
+    mount ??
+    pod.spec.volumes.find((one) => isPersistent(one) && !used.includes(one.name)) ??
+    lasting[0]
   if (!volume) return undefined
   const index = own.spec.volumeMounts?.findIndex((one) => one.mountPath === mount?.mountPath) ?? -1
   const workload = context.workloadOf(pod).metadata.name

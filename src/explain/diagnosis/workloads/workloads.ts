@@ -18,7 +18,6 @@ import { brokenCallVerdict } from '../network/calls'
 import { dropRemarks } from '../network/dropped-requests'
 import { serverCallVerdict } from '../network/failed-calls'
 import { examinePod, type PodFinding } from '../pods/pods'
-import { dataRemark } from '../storage/mounts'
 import { fieldSource, ok, stuck, waiting, worst } from '../verdict'
 import { overloadVerdict } from './overload'
 import { refusalVerdict } from './refusals'
@@ -295,7 +294,6 @@ function servingVerdict(
     context.once(dropRemarks).get(workload) ??
     unencodedSecretRemark(context, pods[0]) ??
     rootPasswordRemark(context, pods[0]) ??
-    dataRemark(context, pods[0]) ??
     podNamesRemark(context, pods[0])
   )
 }

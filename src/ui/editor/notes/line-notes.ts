@@ -1,7 +1,6 @@
 // Decides what the editor notes beside each line: what is, why it isn't, and what Apply will do.
 import { type KubeObject, splitKey } from '../../../api/object'
 import { isAlarm } from '../../../lab/diagnosis/alarms'
-import { traitsOf } from '../../../lab/diagnosis/causes'
 import {
   type Diagnosis,
   type Entry,
@@ -9,7 +8,7 @@ import {
   objectId,
   type State,
 } from '../../../lab/diagnosis/diagnosis'
-import { longText, problemsOf, shortText } from '../../../lab/diagnosis/text'
+import { longText, markedRemarksOf, problemsOf, shortText } from '../../../lab/diagnosis/text'
 import type { ApplyEffect } from '../../../lab/explanations/apply-effect'
 import { groupBy } from '../../../std/group-by'
 import { fieldOf } from '../../../std/plain-object'
@@ -63,7 +62,7 @@ export function lineNotes(
   diagnosis: Diagnosis,
   mistakes: readonly LineNote[] = [],
 ): readonly LineNote[] {
-  const remarks = diagnosis.entries.filter(({ cause }) => traitsOf(cause).marksField)
+  const remarks = diagnosis.entries.flatMap(markedRemarksOf)
   const causes = groupBy(
     [...problemsOf(diagnosis).filter(isAlarm), ...remarks],
     ({ source, id }) => (source?.type === 'object' ? objectId(source.object) : source ? '' : id),
@@ -80,7 +79,7 @@ export function lineNotes(
       ...(own ?? []).map((cause) => causeNote(cause, noted)),
       ...(live && draft.manifest && !entry?.counts?.lost ? driftNotes(draft.manifest, live) : []),
       // A Service's selector may be right, although another of its lines isn't.
-      ...(entry && (entry.counts || !own) ? [stateNote(entry, noted)] : []),
+      ...(entry && (entry.counts || !own?.some(isAlarm)) ? [stateNote(entry, noted)] : []),
     ]
     return draft.lines
       ? found.map(({ path, ...note }) => ({ ...note, line: lineOf(draft, path)! }))

@@ -14,7 +14,6 @@ import { usePage, useSession } from '../../session/owners/contexts'
 import { useValue } from '../../session/sources/hooks'
 import { editorLinkOf } from '../../session/work/editor-link'
 import { ExpandableList, Hint, Section, StatusSummary, SubjectLink } from '../parts'
-import { PortWarning } from './port-warning'
 
 const ERRORS_MAX = 3
 
@@ -22,10 +21,9 @@ interface Props {
   readonly object: KubeObject
 }
 
-/** The section Calls of a stand-in, or of another workload that has the annotation, or a Service's warning. */
+/** The section Calls of a stand-in, or of another workload that has the annotation. */
 export function WorkloadCalls({ object }: Props) {
   const session = useSession()
-  if (object.kind === 'Service') return <PortWarning service={object} />
   const hasCalls = session.spec.calls === true || !supports(session, 'xray')
   const isStandIn = standInsOf(object).length > 0
   if (isStandIn && hasCalls) return <CallList object={object} />

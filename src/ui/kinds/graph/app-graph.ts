@@ -18,7 +18,6 @@ import { nestNodes, nodeOf, roleOf } from './nodes'
 import { type Entry, ObjectIndex } from './object-index'
 import { plannedIndex } from './planned-objects'
 import { fenceText } from './policy-text'
-import { portWarning } from './port-warnings'
 import { assignReleases } from './releases'
 import { isUserObject } from './user-objects'
 
@@ -90,11 +89,6 @@ export function appGraph(objects: readonly KubeObject[], options: GraphOptions =
     nodes.set(id, isStandIn ? { ...node, isStandIn } : node)
   }
   nestNodes(nodes, live)
-  const warns = isSimulated && options.searchCalls && !options.hidesLooseEnds
-  for (const link of warns ? plannedLinks.values() : []) {
-    const warning = portWarning(link, planned)
-    if (warning) nodes.set(link.source.id, { ...nodes.get(link.source.id)!, warning })
-  }
 
   const edges = edgesOf(liveLinks, plannedLinks, draftsById).sort(byId)
   assignReleases(nodes, edges, { index: live, isLoaded })

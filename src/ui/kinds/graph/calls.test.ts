@@ -96,6 +96,28 @@ describe('edges', () => {
     expect(edges.find(({ call }) => call)).toMatchObject({ problem: { line: 7 } })
   })
 
+  it.each([
+    ['{name: DB_HOST, value: postgress}', 2],
+    ['{name: DB_HOST, value: postgres}, {name: DB_PORT, value: "5433"}', 4],
+    ['{name: DB_HOST, valueFrom: {secretKeyRef: {name: a, key: host}}}', 9],
+  ])('have the line of the wrong value in %s', (env, line) => {
+    const at = 'spec.template.spec.containers.0.env'
+    const fieldLines = { [`${at}.0`]: 1, [`${at}.0.value`]: 2, [`${at}.1.value`]: 4 }
+    const secret = make('Secret', 'a', 'stringData: {host: postgress}')
+    const drafts = [
+      { object: workload('web', `{image: acme/app, env: [${env}]}`), fieldLines },
+      { object: secret, fieldLines: { 'stringData.host': 9 } },
+    ]
+    expect(graphOf([], { drafts }).edges.find(({ call }) => call)?.problem?.line).toBe(line)
+  })
+
+  it("aren't red if an operator may create the Service", () => {
+    const object = make('Cluster', 'orders', 'apiVersion: postgresql.cnpg.io/v1')
+    expect(calls([workload('web', app('DB_HOST=orders-rw')), object])).toEqual([
+      'orders-rw (guessed): unchecked',
+    ])
+  })
+
   it('merge with observed calls', () => {
     const observed = ['cache', 'postgres'].map((name) => [WEB, `Service default/${name}`] as const)
     const text = toMermaid(withCalls(graphOf([workload('web', app(), 'cache')]), observed))

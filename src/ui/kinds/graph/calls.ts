@@ -6,6 +6,7 @@ import { itemsAt } from '../../../explain/references/reference'
 import { callsAnnotation } from '../../../lab/calls/annotation'
 import type { Call, Services } from '../../../lab/calls/call'
 import { findCalls } from '../../../lab/calls/find-calls'
+import { mayCreate } from '../../../lab/calls/operators'
 import { isStandIn } from '../../../lab/calls/stand-in-images'
 import type { FieldPath } from '../../../lab/diagnosis/diagnosis'
 import { hasToolName } from '../../../lab/entrances/side-tools'
@@ -85,15 +86,18 @@ function runSearch(workload: KubeObject, { services, entries }: ObjectIndex): Se
   return { reads, calls }
 }
 
-/** Returns the field that names a call's host. `container` is the path of the caller. */
-export function originOf({ source }: Call, workload: KubeObject, container: FieldPath): CallOrigin {
+/** Returns the field that names a call's host, or has its mistake. `container` is the caller's path. */
+export function originOf(call: Call, workload: KubeObject, container: FieldPath): CallOrigin {
+  const { source, target } = call
   const { namespace = '' } = workload.metadata
   const id = idOf(workload)
   if (source.type === 'demo') return { id, path: [...container, 'image'] }
   if (source.type === 'annotation') return { id, path: annotationPath(workload) }
-  if (source.from?.kind !== 'ConfigMap') return { id, path: [...container, ...source.path] }
-  const { name, key } = source.from
-  return { id: nodeId({ type: 'ConfigMap', namespace, name }), path: ['data', key] }
+  const { type, from, path } = source
+  const isMistake = target.type === 'missing' || target.type === 'wrong port'
+  if (from && (from.kind === 'ConfigMap' || isMistake))
+    return { id: nodeId({ type: from.kind, namespace, name: from.name }), path: ['data', from.key] }
+  return { id, path: [...container, ...path, ...(type === 'variable' && !from ? ['value'] : [])] }
 }
 
 /** Returns a link for each call of a workload, the required calls first. */
@@ -117,7 +121,9 @@ export function callLinks(
       const parts = isSure && call.port ? [{ noun: 'port', value: call.port, path } as const] : []
       return { ...link, mistake: missingPart({ parts }, [service]) }
     }
-    if (!isSure || !isLoaded('Service', target.namespace)) return { ...link, absence: 'unchecked' }
+    const isOperated = [...index.entries.values()].some((one) => mayCreate(one.object, target))
+    if (!isSure || isOperated || !isLoaded('Service', target.namespace))
+      return { ...link, absence: 'unchecked' }
     const suggest = () => (call.target.type === 'missing' ? call.target.nearMatch : undefined)
     return {
       ...link,

@@ -60,8 +60,6 @@ export interface GraphNode {
    * Undefined if the object's structure gives none.
    */
   readonly note?: string | undefined
-  /** A possible mistake, which breaks no reference. Undefined if there is none. */
-  readonly warning?: Pick<Problem, 'brief' | 'text'> | undefined
   /** Whether the node is a workload with a stand-in among its containers. */
   readonly isStandIn?: boolean
 }

@@ -33,7 +33,11 @@ export function lineOf(
   path: readonly (string | number)[],
 ): number | undefined {
   if (path.length === 0) return draft?.lines?.first
-  return draft?.fieldLines?.[path.join('.')] ?? lineOf(draft, path.slice(0, -1))
+  const [lines = {}, key] = [draft?.fieldLines, path.join('.')]
+  // The API server stores a Secret's `stringData` under `data`.
+  return (
+    lines[key.replace(/^data\./, 'stringData.')] ?? lines[key] ?? lineOf(draft, path.slice(0, -1))
+  )
 }
 
 /** An edit of the active tab that replaces a misspelled word or selector. */

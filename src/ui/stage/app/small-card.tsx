@@ -1,5 +1,7 @@
 import { useMemo } from 'react'
 import type { KubeObject } from '../../../api/object'
+import { markedRemarksOf, shortText } from '../../../lab/diagnosis/text'
+import { capitalize } from '../../base/words'
 import { CorrectionButton, useCorrection } from '../../commands/correction-button'
 import { statusOf, summaryOf } from '../../kinds/built-in-kinds'
 import { diagnosisOf, entryFor, stuckText } from '../../kinds/cluster/diagnosis'
@@ -30,12 +32,7 @@ export function SmallCard({ card, slot }: { readonly card: ObjectCard; readonly 
   const textWidth = slot.width - PADDING - (hasIcon ? ICON_WIDTH : 0)
   const suggestion = problem?.nearMatch && `Did you mean ${problem.nearMatch}?`
   const correction = useCorrection(slot.height > TWO_LINES ? problem : undefined)
-  const description = [
-    `${node.kind} ${card.title}`,
-    problem?.text ?? detail,
-    suggestion,
-    node.warning?.text,
-  ]
+  const description = [`${node.kind} ${card.title}`, problem?.text ?? detail, suggestion]
   const hasKind =
     (card.role !== 'attachment' || slot.height < TWO_LINES) && kindFits(card, textWidth)
   const hasKindBelow = !hasKind && !problem && !warning
@@ -75,7 +72,7 @@ export function SmallCard({ card, slot }: { readonly card: ObjectCard; readonly 
 export function useDetail(card: ObjectCard) {
   const { node, problem } = card
   const object = useLiveObject(node.id)
-  const warning = useWarning(node, object) ?? node.warning?.brief
+  const warning = useWarning(node, object)
   const detail = problem
     ? `${problem.brief}${problem.line ? `, line\u00a0${problem.line}` : ''}`
     : (warning ?? detailOf(card, object))
@@ -99,6 +96,8 @@ function useWarning({ subject, role }: GraphNode, object: KubeObject | undefined
       // An inherited cause is on the card where it begins.
       const stuck = entry?.via ? undefined : stuckText(entry)
       if (stuck) return stuck
+      const [mistake] = markedRemarksOf(entry)
+      if (mistake) return capitalize(shortText(mistake))
       const entryPoint = entryPoints.get().get(subject.key)
       if (entryPoint && !entryPoint.address) return 'No address yet'
       if (!object || role !== 'service') return undefined

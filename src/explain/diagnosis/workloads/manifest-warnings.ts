@@ -1,0 +1,94 @@
+// What a workload's manifest alone shows to be wrong, whatever its pods are doing.
+
+import type { StatefulSet } from '../../../api/generated/apps-v1'
+import type { Pod } from '../../../api/generated/core-v1'
+import type { KubeObject } from '../../../api/object'
+import { localDatabases, mayServeLocally } from '../../../lab/calls/local-databases'
+import { variablesOf } from '../../../lab/calls/settings'
+import { isStandIn } from '../../../lab/calls/stand-in-images'
+import { findServer } from '../../../lab/calls/store-products'
+import type { Verdict } from '../../../lab/diagnosis/diagnosis'
+import { jsonEqual } from '../../../std/json-equal'
+import { templateOf } from '../../references/pod-template'
+import { podContainers } from '../containers/containers'
+import { callerOf, variableSource } from '../containers/variables'
+import type { DiagnosisContext } from '../context'
+import { dataRemark } from '../storage/mounts'
+import { remark } from '../verdict'
+import { workloadsOf } from './workload-list'
+
+/** The known image that calls its database only for a request. */
+const wordpress = /(^|\/)wordpress($|[:@])/
+
+/**
+ * The lists of objects with which each workload had no warning. A search takes about a millisecond.
+ * Warnings aren't cached, because they depend on other workloads too.
+ */
+const soundCache = new WeakMap<KubeObject, readonly unknown[]>()
+
+export function manifestWarnings(
+  context: DiagnosisContext,
+  workload: KubeObject,
+): readonly Verdict[] {
+  const lists = ['Service', 'ConfigMap', 'Secret'].map((kind) => context.objects.list(kind))
+  if (soundCache.get(workload)?.every((list, index) => list === lists[index])) return []
+  const pod = nextPodOf(workload)
+  const found = pod ? [...localWarnings(context, pod), dataRemark(context, pod)] : []
+  const warnings = found.filter((one) => one !== undefined)
+  if (warnings.length === 0) soundCache.set(workload, lists)
+  return warnings.filter((one) => !isRightElsewhere(context, one))
+}
+
+/** Returns the pod that a workload would create now. Undefined if it has no template. */
+function nextPodOf(workload: KubeObject): Pod | undefined {
+  if (workload.kind === 'Pod') return workload as Pod
+  const { metadata, spec } = templateOf(workload) ?? {}
+  if (!spec) return undefined
+  const { apiVersion = '', kind = '' } = workload
+  const { name, namespace, uid = '' } = workload.metadata
+  const claims = ((workload as StatefulSet).spec.volumeClaimTemplates ?? []).map((claim) => ({
+    name: claim.metadata?.name ?? '',
+    persistentVolumeClaim: { claimName: '' },
+  }))
+  const ownerReferences = [{ apiVersion, kind, name, uid, controller: true }]
+  return {
+    metadata: { ...metadata, name, namespace, ownerReferences },
+    spec: { ...spec, volumes: [...claims, ...(spec.volumes ?? [])] },
+    status: {},
+  } as Pod
+}
+
+function localWarnings(context: DiagnosisContext, pod: Pod): readonly Verdict[] {
+  const container = podContainers(pod).find(({ spec }) => spec === pod.spec.containers[0])
+  if (!container || !context.machinery?.makesCalls) return []
+  if (!isStandIn(container.spec) && !wordpress.test(container.spec.image ?? '')) return []
+  const caller = callerOf(context.objects, container)
+  const found = localDatabases(caller)
+  if (!found[0] || mayServeLocally(caller, context.objects.list('Service'))) return []
+  return found.map(({ host, setting, hostSetting = setting }) =>
+    remark(
+      { type: 'localDatabase', workload: pod.metadata.name, setting: hostSetting.key, host },
+      variableSource(context, container, hostSetting),
+    ),
+  )
+}
+
+/** Whether `localhost` is in a key that is also read by a client that may have a database in its pod. */
+function isRightElsewhere(context: DiagnosisContext, { cause, source }: Verdict): boolean {
+  if (cause?.type !== 'localDatabase' || source?.type !== 'object') return false
+  const { kind, namespace, name } = source.object
+  if (kind !== 'ConfigMap' && kind !== 'Secret') return false
+  const key = { kind, name, key: source.field[1] }
+  return context
+    .once(workloadsOf)
+    .filter(({ metadata }) => metadata.namespace === namespace)
+    .flatMap((workload) => nextPodOf(workload) ?? [])
+    .flatMap(podContainers)
+    .map((container) => callerOf(context.objects, container))
+    .some(
+      (caller) =>
+        mayServeLocally(caller, context.objects.list('Service')) &&
+        !findServer([caller.container]) &&
+        [...variablesOf(caller).values()].some(({ from }) => jsonEqual(from, key)),
+    )
+}
