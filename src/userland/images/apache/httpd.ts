@@ -64,13 +64,22 @@ export function httpdOf(options: ApacheOptions): Program {
       yield* process.print(`Server version: ${product}\nServer built:   Jul 23 2025 00:00:00\n`)
       return 0
     }
-    const read = files.read(options.configuration)
-    const text = read.ok ? textOf(read.value) : ''
+    const program = args[0]?.split('/').at(-1)
+    const configuration =
+      flags.find((_, index) => flags[index - 1] === '-f') ?? options.configuration
+    const read = files.read(configuration)
+    if (!read.ok) {
+      yield* process.errors.write(
+        `${program}: Could not open configuration file ${configuration}: ${errorText(read.error)}\n`,
+      )
+      return 1
+    }
+    const text = textOf(read.value)
     const setting = (name: string) =>
       [...text.matchAll(/^[ \t]*(\w+)[ \t]+"?([^"\s][^"\n]*)/gm)]
         .find(([, key]) => key?.toLowerCase() === name.toLowerCase())?.[2]
         ?.trimEnd()
-    const name = `AH00558: ${args[0]?.split('/').at(-1)}: Could not reliably determine the server's fully qualified domain name, using ${computer.network.address}. Set the 'ServerName' directive globally to suppress this message\n`
+    const name = `AH00558: ${program}: Could not reliably determine the server's fully qualified domain name, using ${computer.network.address}. Set the 'ServerName' directive globally to suppress this message\n`
     if (flags.includes('-t')) {
       yield* process.errors.write(`${setting('ServerName') ? '' : name}Syntax OK\n`)
       return 0
@@ -78,7 +87,7 @@ export function httpdOf(options: ApacheOptions): Program {
     const unknown = /^\s*(Lisen|Listn|DocumentRot|ServrName)\b/im.exec(text)?.[1]
     if (unknown) {
       yield* process.errors.write(
-        `AH00526: Syntax error on line ${text.slice(0, text.indexOf(unknown)).split('\n').length} of ${options.configuration}:\nInvalid command '${unknown}', perhaps misspelled or defined by a module not included in the server configuration\n`,
+        `AH00526: Syntax error on line ${text.slice(0, text.indexOf(unknown)).split('\n').length} of ${configuration}:\nInvalid command '${unknown}', perhaps misspelled or defined by a module not included in the server configuration\n`,
       )
       return 1
     }
