@@ -25,6 +25,7 @@ import { masterNames } from '../addresses'
 import { masterComponentNames } from '../control-plane/images'
 import { type RequestObserver, serviceRulesOf } from '../traffic/request-observer'
 import { lacksRoute, reachesProvider } from './cloud-routes'
+import { hiddenFiles } from './hidden-files'
 import { runtimeOf } from './inspection'
 import { localImageAdvice } from './local-image-advice'
 import { containerLogTail, processLogTail } from './log-tails'
@@ -146,6 +147,8 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
     },
     logTail: (pod, name, state) =>
       containerLogTail(machineOf(pod), { podUid: pod.metadata.uid ?? '', name, state }),
+    hiddenFiles: (pod, container, name) =>
+      hiddenFiles(machineOf(pod), { podUid: pod.metadata.uid, container, name }),
     serverCalls: (pod, container) => sandboxOf(pod)?.callLogs.get(container)?.all ?? [],
     failsLiveness: (pod, container) =>
       !!summaryOf(pod, container)?.probes.some((one) => one.type === 'liveness' && !one.passing),

@@ -10,7 +10,11 @@ import { type Cause, wordsOf } from '../../lab/diagnosis/causes'
 import type { Forecast } from '../../lab/explanations/caption'
 import { shortImage } from '../../lab/explanations/pod-names'
 import { type Micros, seconds } from '../../sim/time'
-import { missingProgram, pullCause } from '../diagnosis/containers/container-errors'
+import {
+  mayHidePrograms,
+  missingProgram,
+  pullCause,
+} from '../diagnosis/containers/container-errors'
 import { readVerdict } from '../diagnosis/pods/scheduler-verdict'
 import type { Context, ProbeFailure } from './context'
 
@@ -72,11 +76,12 @@ function crashTrouble(status: ContainerStatus, pod: Pod, context: Context): Trou
   const last = cannotRun ? lastState?.terminated : crashLoopExit(pod, status)
   if (!last) return undefined
   const program = missingProgram(last.message)
-  if (program)
-    return {
-      kind: 'program',
-      cause: { type: 'noProgram', image: shortImage(status.image), program },
-    }
+  if (program) {
+    const specs = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])]
+    const mayBeHidden = specs.some((one) => one.name === container && mayHidePrograms(one))
+    const image = shortImage(status.image)
+    return { kind: 'program', cause: { type: 'noProgram', image, program, mayBeHidden } }
+  }
   const cause = exitCause(pod, container, last, context)
   const kind = cause.type === 'outOfMemory' ? 'memory' : 'crash'
   return { kind, cause, ahead: nextTry(pod, status, context) }

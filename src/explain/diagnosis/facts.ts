@@ -64,6 +64,9 @@ export interface RunFacts {
   readonly isGuessed: boolean
 }
 
+/** A file of an image that a volume covers, and doesn't replace. */
+export type HiddenFile = { readonly path: string; readonly content: string }
+
 export interface OpenPort {
   readonly port: number
   readonly protocol: string
@@ -140,6 +143,8 @@ export interface Machinery {
   lastRun(pod: Pod, container: string, state?: 'exited'): RunFacts | undefined
   /** The last log lines of a container's latest run in a state. Undefined for a stand-in. */
   logTail(pod: Pod, container: string, state: 'running' | 'exited'): string | undefined
+  /** The hidden files at or below a path, or with a program's name. Undefined if the image isn't known. */
+  hiddenFiles(pod: Pod, container: string, name: string): readonly HiddenFile[] | undefined
   /** The latest call to each address, from the container's latest run that made any. */
   serverCalls(pod: Pod, container: string): readonly ServerCall[]
   /** Whether the latest liveness probe of a container's current run has failed. */

@@ -7,7 +7,7 @@ import { machineCauses } from './machine-causes'
 import { referenceCauses } from './reference-causes'
 import { schedulingCauses } from './scheduling-causes'
 import { slownessCauses } from './slowness'
-import type { Words } from './wording'
+import { curlyWord, type Words } from './wording'
 import { workloadCauses } from './workload-causes'
 
 const causes = {
@@ -33,7 +33,21 @@ function rowOf({ type }: Cause): CauseRow<Cause> {
   return typeof found === 'function' ? { words: found } : found
 }
 
-export const wordsOf = (cause: Cause, when = ''): Words => rowOf(cause).words(cause, when)
+/** The figures that repeat a user's value. In a message, such a value follows a quote or a slash. */
+const valueFigures = ['image', 'program', 'name', 'value', 'host', 'detail', 'condition']
+const curlyInMessage = /['"‘/][“„]|['"/]‘/
+
+export function wordsOf(cause: Cause, when = ''): Words {
+  const [short, long] = rowOf(cause).words(cause, when)
+  const isCurly = Object.entries(cause).some(
+    ([key, text]) =>
+      typeof text === 'string' &&
+      (valueFigures.includes(key) ? curlyWord : curlyInMessage).test(text),
+  )
+  // Those quotes would read as the sentence's own.
+  const notice = isCurly ? ' The curly quotes are part of the value. Use straight quotes.' : ''
+  return [short, long + notice]
+}
 
 /** Empty if there is no cause. */
 export const traitsOf = (cause: Cause | undefined): CauseTraits => (cause ? rowOf(cause) : {})

@@ -2,7 +2,7 @@
 
 import { formatCount } from '../explanations/words'
 import { row, type Table } from './cause-row'
-import { type Logged, logText, quote, type Words } from './wording'
+import { curlyWord, type Logged, logText, quote, type Words } from './wording'
 
 type In = { readonly container: string }
 
@@ -36,10 +36,29 @@ const pullTexts: { readonly [problem in PullProblem]: (image: string) => Words }
   other: (image) => ['pull fails', `${image} can't be pulled.`],
 }
 
-type ProbeFigures = In & {
-  readonly probe: 'readiness' | 'liveness' | 'startup'
+type Probed = In & { readonly probe: 'readiness' | 'liveness' | 'startup' }
+
+type Failure = {
   /** Continues the sentence, such as `, which gets the status 404 for /healthz`. Can be empty. */
   readonly detail: string
+  /** What to write instead, in sentences. Empty or undefined if that isn't known. */
+  readonly fix?: string | undefined
+  /** True if the probe gives no result, so that it kills nothing. */
+  readonly cannotRun?: boolean
+}
+
+const fixText = (fix: string | undefined) => (fix ? ` ${fix}` : '')
+
+/** Matches a program with its arguments, but not a path that only has a space in it. */
+const commandLine = /^(?:[\w.[-]+|\S*\/s?bin\/[\w.-]+|\S+\.\w+)\s+\S|\s[-/]/
+
+/** Says how to write a command line that stands for a program's name. Empty for any other name. */
+export function splitAdvice(program: string): string {
+  if (!commandLine.test(program) || curlyWord.test(program)) return ''
+  const needsShell = /[|&;<>$*'"\n]/.test(program)
+  const items = needsShell ? ['sh', '-c', program] : program.trim().split(/\s+/)
+  const list = items.map((item) => JSON.stringify(item)).join(', ')
+  return `${needsShell ? 'Run it in a shell' : 'Split it into items'}: [${list}].`
 }
 
 /** Explains the two units that people write by mistake. Empty for any other. */
@@ -64,10 +83,11 @@ export const containerCauses = {
     'pull fails',
     `${image} can't be pulled, because ${outage}.`,
   ],
+  /** `mayBeHidden` if the container has a volume, and the image's files aren't known. */
   noProgram: row({
-    words: ({ image, program }: { image: string; program: string }) => [
-      `no ${program}`,
-      `The image ${image} has no program ${program}.`,
+    words: (lack: { image: string; program: string; mayBeHidden?: boolean }) => [
+      `no ${lack.program}`,
+      `The image ${lack.image} has no program ${lack.program}${lack.mayBeHidden ? ', or a volume hides it' : ''}.${fixText(splitAdvice(lack.program))}`,
     ],
     followsPod: true,
   }),
@@ -89,9 +109,9 @@ export const containerCauses = {
     'never finishes',
     `Container ${other} has ended, but the pod doesn't end while ${container} runs. A sidecar belongs in initContainers, with restartPolicy Always.`,
   ],
-  hookFails: ({ container }: In) => [
+  hookFails: ({ container, detail, fix }: In & Failure) => [
     'postStart fails',
-    `The postStart hook of container ${container} fails, so the kubelet kills it.`,
+    `The postStart hook of container ${container} fails${detail}. The kubelet kills the container for that.${fixText(fix)}`,
   ],
   outOfMemory: row({
     words: ({ container, limit }: In & { limit: string | undefined }) => [
@@ -125,15 +145,15 @@ export const containerCauses = {
     'retrying',
     `Kubernetes tries again to ${what}${when}.`,
   ],
-  probeFails: ({ container, probe, detail }: ProbeFigures) => [
+  probeFails: ({ container, probe, detail, fix, cannotRun }: Probed & Failure) => [
     `${probe} probe fails`,
-    `Container ${container} fails its ${probe} probe${detail}.${probe === 'readiness' ? '' : ' The kubelet kills it for that.'}`,
+    `Container ${container} fails its ${probe} probe${detail}.${probe === 'readiness' || cannotRun ? '' : ' The kubelet kills it for that.'}${fixText(fix)}`,
   ],
   /** A remark. */
   livenessFails: row({
-    words: (probe: { workload: string; detail: string; threshold: number }) => [
+    words: (probe: Failure & { workload: string; threshold: number }) => [
       'liveness probe fails',
-      `A container of ${probe.workload} fails its liveness probe${probe.detail}, and is killed after ${formatCount(probe.threshold, 'failure')} in a row.`,
+      `A container of ${probe.workload} fails its liveness probe${probe.detail}${probe.cannotRun ? ". The kubelet ignores a probe that can't run" : `, and is killed after ${formatCount(probe.threshold, 'failure')} in a row`}.${fixText(probe.fix)}`,
     ],
     warns: 'whenNew',
   }),
@@ -179,7 +199,7 @@ export const containerCauses = {
     `${text.reference} in ${text.holder} isn't expanded, because ${text.reason}.`,
   ],
   probeDelay: row({
-    words: ({ container, probe }: Omit<ProbeFigures, 'detail'>, when: string) => [
+    words: ({ container, probe }: Probed, when: string) => [
       'starting',
       `The ${probe} probe of container ${container} first runs${when}.`,
     ],
@@ -190,7 +210,7 @@ export const containerCauses = {
     }),
   }),
   probing: row({
-    words: ({ container, probe }: Omit<ProbeFigures, 'detail'>) => [
+    words: ({ container, probe }: Probed) => [
       'not ready yet',
       `Container ${container} isn't passing its ${probe} probe.`,
     ],
@@ -204,6 +224,10 @@ export const containerCauses = {
   }: In & Logged & { condition?: string | undefined }) => [
     'initializing',
     `Init container ${container} ${condition ? `still waits for ${quote(condition)}` : "hasn't finished"}.${logText(logLine)}`,
+  ],
+  shortLookup: ({ name, namespace }: { name: string; namespace: string }) => [
+    'nslookup fails',
+    `Service ${name} exists, but the nslookup of BusyBox 1.29 and later fails for short names. Write ${name}.${namespace}.svc.cluster.local.`,
   ],
   readinessGate: ({ condition }: { condition: string }) => [
     'readiness gate',

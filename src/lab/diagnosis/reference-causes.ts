@@ -89,6 +89,10 @@ export const referenceCauses = {
     endsByRequest: true,
     isMendable: true,
   }),
+  neverListens: (lack: { pod: string; port: number; reason: string; fix: string }) => [
+    `nothing on port ${lack.port}`,
+    `Nothing listens on port ${lack.port} in ${lack.pod}, because ${lack.reason}. ${lack.fix}`,
+  ],
   notListeningYet: ({ pod, port }: { pod: string; port: number }) => [
     'not listening yet',
     `${pod} gets requests, but doesn't listen on port ${port} yet.`,

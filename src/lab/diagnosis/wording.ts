@@ -28,3 +28,6 @@ export type Logged = { readonly logLine?: string | undefined }
 
 export const quote = (message: string) => `“${message.replace(/\.\s*$/, '')}”`
 export const logText = (line: string | undefined) => (line ? ` Its log has ${quote(line)}.` : '')
+
+/** Matches a typographic quote, but not an apostrophe within a word. */
+export const curlyWord = /[“”„«»]|(?<![\p{L}\d])[‘’‚‹]/u

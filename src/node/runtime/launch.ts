@@ -71,10 +71,10 @@ function filesToSearch(context: LaunchContext, name: string, path: string): User
   if (!(config.mounts ?? []).every((mount) => isUnrelated(mount.path))) {
     return computer.files.for(user, workingDir)
   }
-  return filesOf(image).for(user, workingDir)
+  return imageFileSystem(image).for(user, workingDir)
 }
 
-function filesOf(image: Image): FileSystem {
+export function imageFileSystem(image: Image): FileSystem {
   return new FileSystem([{ at: '', tree: new FileTree(image.files()) }], () => 0)
 }
 
@@ -98,7 +98,7 @@ export function resolveInitCommand(
   config: ContainerConfig,
   programs: Pick<Computer, 'program' | 'fallback'>,
 ): Launch {
-  const computer = { ...programs, files: filesOf(image) }
+  const computer = { ...programs, files: imageFileSystem(image) }
   const context = { computer, image, config, user: root, workingDir: config.workingDir ?? '/' }
   return resolveCommand(context, argvOf(image, config))
 }

@@ -1,6 +1,6 @@
 // Reads the errors that a kubelet reports for a container that can't start.
 
-import type { ContainerStatus } from '../../../api/generated/core-v1'
+import type { Container, ContainerStatus } from '../../../api/generated/core-v1'
 import { registryTrouble } from '../../../lab/commands/registries'
 import type { Cause } from '../../../lab/diagnosis/causes'
 import type { PullProblem } from '../../../lab/diagnosis/container-causes'
@@ -33,6 +33,10 @@ function pullProblem(reason: string, message: string): PullProblem {
 /** Returns the missing executable that a start error names. Undefined for any other error. */
 export function missingProgram(message = ''): string | undefined {
   const [, name] =
-    /exec: "([^"]+)": (?:executable file not found|stat .*no such file)/.exec(message) ?? []
+    /exec: "(.+?)": (?:executable file not found|stat .*no such file)/s.exec(message) ?? []
   return name
 }
+
+/** Whether a container has a volume where programs can be. Its token is mounted under /var/run. */
+export const mayHidePrograms = ({ volumeMounts = [] }: Container): boolean =>
+  volumeMounts.some(({ mountPath }) => !/^\/(etc|var)\//.test(mountPath))

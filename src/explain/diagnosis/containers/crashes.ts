@@ -12,7 +12,7 @@ import { podSpecReferences } from '../../references/pod-spec-references'
 import { missingObject, targetOf } from '../broken-references'
 import { type DiagnosisContext, timeTolerance } from '../context'
 import { dependenciesReadyAt, dependencyVerdict } from '../network/calls'
-import { startErrorVerdict } from '../pods/starting-pods'
+import { hookVerdict, startErrorVerdict } from '../pods/starting-pods'
 import { deniedVolume } from '../storage/mounts'
 import { fieldSource, stuck, waiting } from '../verdict'
 import { commandFields, commandLineOf, mountedFiles, type PodContainer } from './containers'
@@ -21,6 +21,7 @@ import { lastErrorIn, lastWordsOf, shortenLine } from './log-lines'
 import { missingKeyReason } from './missing-files'
 import { isAbout, probeFailure } from './probes'
 import { unexpandedVerdict } from './unexpanded'
+import { crashFor, hiddenFile, volumeMistake } from './volume-mistakes'
 
 /** A container that lasts this long between two ends works most of the time. */
 const runLengthMax = minutes(4)
@@ -117,10 +118,7 @@ function endingOf(
     return { verdict: stuck(cause, context.podSource(pod, ...fields), reason), countMin: killsMin }
   }
   const killer = killerOf(context, container, startedAt)
-  if (killer === 'hook') {
-    const source = context.podSource(pod, [...path, 'lifecycle', 'postStart'])
-    return { verdict: stuck({ type: 'hookFails', container: spec.name }, source), countMin: 1 }
-  }
+  if (killer === 'hook') return { verdict: hookVerdict(context, container), countMin: 1 }
   // Only the user, or the stop of a machine, sends other signals.
   if (!killer && (exitCode === 137 || exitCode === 143)) return undefined
   const probe = killer && probeFailure(context, container, killer)
@@ -128,13 +126,16 @@ function endingOf(
   const output = facts?.lastOutput ?? message
   const unexpanded = !probe && unexpandedVerdict(context, container, lastErrorIn(output))
   if (unexpanded) return { verdict: unexpanded, countMin: 1 }
+  const interpreter = facts?.badScript ? [facts.badScript.interpreter] : []
+  const own =
+    hiddenFile(context, container, interpreter) ?? volumeMistake(context, container, output)
   const known = probe
     ? undefined
     : (deniedVolume(context, container, { exitCode, output }) ??
       badScriptReason(facts?.badScript, output) ??
       missingKeyReason(context, container, output) ??
       crashReasonOf(output))
-  const isCertain = probe ? probe.isCertain : known && !known.mayPass
+  const isCertain = probe ? probe.isCertain : own || (known && !known.mayPass)
   const dependency =
     isCertain || (!probe && exitCode === 0) ? undefined : dependencyVerdict(context, container)
   if (dependency) return { verdict: dependency, countMin: 1 }
@@ -151,6 +152,7 @@ function endingOf(
   const isHopeless =
     isCertain && killer && !context.machinery?.hasEverPassed(pod, spec.name, killer)
   if (probe) return { verdict: probe.verdict, countMin: isHopeless ? 1 : killsMin }
+  if (own) return { verdict: crashFor(container, own), countMin: 1 }
   return known
     ? knownEnding(context, container, known)
     : plainEnding(context, container, { exitCode, output })

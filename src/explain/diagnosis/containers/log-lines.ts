@@ -17,10 +17,15 @@ export const shortenLine = (line: string): string =>
   shortenMiddle(line.trim(), quotedStartLength, quotedEndLength)
 
 /** Returns the last line that reads like an error, or else the last line. Undefined if there is none. */
-export function lastErrorIn(log = ''): string | undefined {
+export function lastErrorLine(log = ''): string | undefined {
   const lines = log.split('\n').filter((one) => /\w/.test(one))
   const messages = lines.filter((one) => !errorTrailer.test(one))
-  const line = messages.findLast((one) => errorWords.test(one)) ?? messages.at(-1) ?? lines.at(-1)
+  return messages.findLast((one) => errorWords.test(one)) ?? messages.at(-1) ?? lines.at(-1)
+}
+
+/** Like `lastErrorLine`, but short enough to quote. */
+export function lastErrorIn(log = ''): string | undefined {
+  const line = lastErrorLine(log)
   return line && shortenLine(withoutHeader(line))
 }
 
@@ -44,6 +49,10 @@ export const lastWordsOf = (
   { machinery }: DiagnosisContext,
   { pod, spec }: PodContainer,
 ): string | undefined => lastErrorIn(machinery?.logTail(pod, spec.name, 'exited'))
+
+/** Returns the ends of the logs of a container's last run that ended, and of its current one. */
+export const recentLog = ({ machinery }: DiagnosisContext, { pod, spec }: PodContainer): string =>
+  (['exited', 'running'] as const).map((one) => machinery?.logTail(pod, spec.name, one)).join('\n')
 
 /** Quotes the container that made a pod fail. Undefined if there is none, or if it logged nothing. */
 export function failureLineOf(context: DiagnosisContext, pod: Pod): string | undefined {

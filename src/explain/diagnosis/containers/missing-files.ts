@@ -7,11 +7,11 @@ import { names } from '../../../lab/diagnosis/wording'
 import type { DiagnosisContext } from '../context'
 import type { PodContainer } from './containers'
 import type { CrashReason } from './crash-reasons'
-import { lastErrorIn } from './log-lines'
+import { lastErrorIn, recentLog } from './log-lines'
 import { callerOf } from './variables'
 
 /** The document roots of the images of nginx, Apache, PHP and Caddy. */
-const documentRoots = [
+export const documentRoots = [
   '/usr/share/nginx/html',
   '/usr/local/apache2/htdocs',
   '/var/www/html',
@@ -22,7 +22,7 @@ const nginxError =
   /(?:open\(\) |directory index of |\d )"(\/[^"]*)" (?:failed \(2:|is forbidden|is not found).*request: "GET (\S+)/g
 
 /** Returns the deepest mount of a directory that has a path. Undefined if the path is the image's own. */
-function mountAt({ spec }: PodContainer, path: string) {
+export function mountAt({ spec }: PodContainer, path: string) {
   const [found] = (spec.volumeMounts ?? [])
     .map((mount, index) => ({ ...mount, index, at: mount.mountPath.replace(/\/+$/, '') }))
     .filter(({ at }) => isWithin(path, at))
@@ -69,15 +69,14 @@ export interface MissingPage {
 
 /** Undefined unless a web server looks for a probe's page in a volume, and doesn't find it. */
 export function missingPage(
-  { machinery }: DiagnosisContext,
+  context: DiagnosisContext,
   container: PodContainer,
   { probe, status }: { readonly probe: Probe; readonly status: string },
 ): MissingPage | undefined {
-  const { pod, spec } = container
   const path = probe.httpGet?.path ?? '/'
   const isPage = /(\/|\.\w+)$/.test(path)
-  const log = (['exited', 'running'] as const).map((one) => machinery?.logTail(pod, spec.name, one))
-  const logged = [...log.join('\n').matchAll(nginxError)].findLast((one) => one[2] === path)?.[1]
+  const log = recentLog(context, container)
+  const logged = [...log.matchAll(nginxError)].findLast((one) => one[2] === path)?.[1]
   const usual = status === '404' && isPage ? documentRoots.map((root) => root + path) : []
   const file = logged ?? usual.find((one) => mountAt(container, one))
   const mount = file && mountAt(container, file)

@@ -8,9 +8,11 @@ import { seconds } from '../../../sim/time'
 import type { DiagnosisContext } from '../context'
 import { dependenciesReadyAt, dependencyVerdict } from '../network/calls'
 import { stuck, waiting } from '../verdict'
+import { actionMistake } from './actions'
 import { commandFields, commandLineOf, type PodContainer, statedDelay } from './containers'
-import { lastErrorIn, shortenLine } from './log-lines'
+import { lastErrorIn, recentLog, shortenLine } from './log-lines'
 import { missingPage } from './missing-files'
+import { hiddenListener, type Mistake, volumeMistake } from './volume-mistakes'
 
 export type ProbeKind = 'readiness' | 'liveness' | 'startup'
 
@@ -48,14 +50,27 @@ export function probeFailure(
   const { message = '' } = context.latestEvent(pod, isOwn) ?? {}
   const action =
     (['httpGet', 'tcpSocket', 'grpc', 'exec'] as const).find((one) => probe[one]) ?? 'exec'
+  const cannotRun = message.includes('probe errored')
+  const base = { type: 'probeFails', container: spec.name, probe: kind, cannotRun } as const
   const found = (isCertain: boolean, detail: string, ...field: string[]) => {
-    const cause = { type: 'probeFails', container: spec.name, probe: kind, detail } as const
     const source = context.podSource(pod, [...path, `${kind}Probe`, ...field])
-    return { isCertain, verdict: stuck(cause, source, message) }
+    return { isCertain, verdict: stuck({ ...base, detail }, source, message) }
   }
+  const blame = ({ reason, fix, source }: Mistake, lead = '') => ({
+    isCertain: true,
+    verdict: stuck({ ...base, detail: `${lead}, because ${reason}`, fix }, source, message),
+  })
+  const own =
+    message && actionMistake(context, container, { probe: `${kind}Probe`, error: message })
+  if (own) return blame(own)
   const [, status] = /statuscode: (\d+)/.exec(message) ?? []
   if (status) {
     const detail = `, which gets the status ${status} for ${probe.httpGet?.path ?? '/'}`
+    const denial = recentLog(context, container)
+      .match(/.*permission.*/gi)
+      ?.join('\n')
+    const mode = status === '403' && volumeMistake(context, container, denial)
+    if (mode) return blame(mode, detail)
     const page = /^40[34]$/.test(status) && missingPage(context, container, { probe, status })
     if (page && page.mount !== undefined) {
       const { verdict } = found(true, detail + page.reason)
@@ -72,16 +87,18 @@ export function probeFailure(
   if (/gave HTTP response to HTTPS/.test(message)) {
     return found(true, ', which uses HTTPS for a port with HTTP', action, 'scheme')
   }
-  if (/executable file not found/.test(message)) {
-    return found(true, ", whose command isn't in the image", action, 'command')
-  }
+  const { host } = probe.httpGet ?? probe.tcpSocket ?? {}
+  if (host && !pod.spec.hostNetwork && !spec.ports?.some(({ hostPort }) => hostPort === port))
+    return found(false, `, which calls ${host}. Without host, it calls the pod`, action, 'host')
   if (!/connection refused|failed to connect/.test(message)) {
     const isSlow = /deadline exceeded|timed out|timeout/i.test(message)
     const command = probe.exec?.command?.join(' ').slice(0, 60)
     return found(false, isSlow ? ', which times out' : command ? ` (${command})` : '')
   }
+  const hidden = hiddenListener(context, pod, port)
+  if (hidden) return blame(hidden)
   const sockets = context.machinery?.openPorts(pod) ?? []
-  if (sockets.some((one) => one.port === port && one.isLoopbackOnly))
+  if (!host && sockets.some((one) => one.port === port && one.isLoopbackOnly))
     return found(true, `, because port ${port} is open only for localhost (127.0.0.1)`)
   const open = sockets.map((one) => one.port)
   const declared = spec.ports?.map(({ containerPort }) => containerPort) ?? []

@@ -10,7 +10,12 @@ import { isStandIn } from '../../../lab/calls/stand-in-images'
 import type { Source, Verdict } from '../../../lab/diagnosis/diagnosis'
 import type { Micros } from '../../../sim/time'
 import { missingObject } from '../broken-references'
-import { commandLineOf, mountedFiles, type PodContainer } from '../containers/containers'
+import {
+  commandFields,
+  commandLineOf,
+  mountedFiles,
+  type PodContainer,
+} from '../containers/containers'
 import { callerOf, variableSource } from '../containers/variables'
 import type { DiagnosisContext } from '../context'
 import type { ObjectStore } from '../object-store'
@@ -27,6 +32,11 @@ const callsCache = new WeakMap<Container, { lists: readonly unknown[]; calls: re
 /** Matches the commands with which scripts wait for a host, and captures its name. */
 const hostCheck =
   /\b(?:nslookup|getent hosts|nc(?: -\w+(?: \d+)?)*|pg_isready -h|ping(?: -c ?\d+)?) ([a-z][a-z\d-]*)(\.\S*)?/g
+/** Matches an `nslookup` whose exit code decides, and captures a name without the cluster's domain. */
+const shortLookup =
+  /\bnslookup ([a-z][a-z\d-]*)(?:\.([a-z][a-z\d-]*)(?:\.svc)?)?(?: *[\d&]?> ?[^\s;]+)* *(?:[;\n]\s*do\b|&&|\|\| exit|$)/g
+/** Matches the images whose `nslookup` is that of BusyBox 1.29 or later. */
+const newBusybox = /(^|\/)(busybox(?!:1\.(1\d|2[0-8])\b)|alpine(?!:3\.(\d|10)\b))(:|$)/
 
 /** Returns the calls without which a container doesn't work. */
 export function requiredCalls(
@@ -134,6 +144,27 @@ export function brokenCallVerdict(
 export const dnsService = ({ objects }: DiagnosisContext): KubeObject | undefined =>
   objects.get('Service', 'kube-system/kube-dns')
 
+/** False if a command only looks up a Service's name, which resolves without endpoints. */
+function needsPods({ spec }: PodContainer, { metadata, spec: { clusterIP } }: Service): boolean {
+  const uses = commandLineOf(spec)
+    .split(/[;&|\n]/)
+    .filter((part) => part.split(/[^\w-]+/).includes(metadata.name) && !/\becho\b/.test(part))
+  return clusterIP === 'None' || !uses[0] || uses.some((part) => !/nslookup|getent/.test(part))
+}
+
+/** Undefined unless a script depends on BusyBox's `nslookup` of an existing Service's short name. */
+function shortLookupVerdict(context: DiagnosisContext, container: PodContainer) {
+  const { pod, spec } = container
+  const line = commandLineOf(spec)
+  if (!newBusybox.test(spec.image ?? '') || /apk add.*bind/.test(line)) return undefined
+  const source = context.podSource(pod, ...commandFields(container))
+  for (const [, name = '', namespace = `${pod.metadata.namespace}`] of line.matchAll(shortLookup)) {
+    if (context.objects.get('Service', `${namespace}/${name}`))
+      return stuck({ type: 'shortLookup', name, namespace }, source)
+  }
+  return undefined
+}
+
 /** Returns why something that a failing container calls doesn't work. Undefined if all of it does. */
 export function dependencyVerdict(
   context: DiagnosisContext,
@@ -147,8 +178,9 @@ export function dependencyVerdict(
     [
       serverCallVerdict(context, container),
       brokenCallVerdict(context, container),
-      ...services.map((service) => context.inheritFrom(service)),
+      ...services.filter((one) => needsPods(container, one)).map((one) => context.inheritFrom(one)),
       dns && inherit(context.verdictOf(dns), 'dns'),
+      shortLookupVerdict(context, container),
     ].map((verdict) => !verdict?.isPartial && verdict),
   )
 }

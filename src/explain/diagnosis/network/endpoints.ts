@@ -10,6 +10,7 @@ import type { Verdict, Wait } from '../../../lab/diagnosis/diagnosis'
 import { actsAsWorker, onlyNodeOf } from '../../../lab/machine-roles'
 import { statedDelay } from '../containers/containers'
 import { answerTime, silenceTime } from '../containers/probes'
+import { hiddenListener } from '../containers/volume-mistakes'
 import type { DiagnosisContext } from '../context'
 import type { Machinery } from '../facts'
 import { cloudRouteVerdict } from '../machines/cloud-routes'
@@ -253,12 +254,17 @@ function deafVerdict(
     ports?.some((one) => one.containerPort === targetPort),
   )
   const hasSlowerServer = isDeclared && pod.spec.containers.length > 1
-  const timeLimit = open.length > 0 && !hasSlowerServer ? answerTime : silenceTime
+  const hidden = hiddenListener(context, pod, targetPort)
+  const timeLimit = (hidden || open.length > 0) && !hasSlowerServer ? answerTime : silenceTime
   if (
     context.now <
     Math.max(...starts, context.machine(backend.machine)?.since ?? 0) + statedDelay(pod) + timeLimit
   ) {
     return waiting({ type: 'notListeningYet', pod: name, port: targetPort }, 'start')
+  }
+  if (hidden) {
+    const { source, ...words } = hidden
+    return stuck({ type: 'neverListens', pod: name, port: targetPort, ...words }, source)
   }
   const same = open.find((one) => one.port === targetPort)
   const at = ['spec', 'ports', service.spec.ports?.indexOf(port) ?? 0]

@@ -7,8 +7,10 @@ import { machineId, type Verdict } from '../../../lab/diagnosis/diagnosis'
 import { shortImage } from '../../../lab/explanations/pod-names'
 import { podSpecReferences } from '../../references/pod-spec-references'
 import { brokenReference } from '../broken-references'
-import { missingProgram, pullCause } from '../containers/container-errors'
+import { actionMistake } from '../containers/actions'
+import { mayHidePrograms, missingProgram, pullCause } from '../containers/container-errors'
 import { type PodContainer, podContainers } from '../containers/containers'
+import { crashFor, volumeMistake } from '../containers/volume-mistakes'
 import type { DiagnosisContext } from '../context'
 import { podNetworkVerdict } from '../machines/pod-network'
 import { inherit, machineSource, stuck, waiting } from '../verdict'
@@ -123,14 +125,20 @@ export function creationVerdict(
       return stuck(pull, at(mayPull ? 'image' : 'imagePullPolicy'), message)
     return stuck(pull, /timeout|refused/.test(message) ? machineSource(node) : at('image'), message)
   }
-  if (reason === 'PostStartHookError') {
-    return stuck({ type: 'hookFails', container: spec.name }, at('lifecycle', 'postStart'), message)
-  }
+  if (reason === 'PostStartHookError') return { ...hookVerdict(context, container), message }
   if (!/^(CreateContainer(Config)?|RunContainer)Error$/.test(reason)) return undefined
   if (/" not found$|couldn't find key|failed to sync/.test(message)) {
     return { ...retrying(`create container ${spec.name}`), message }
   }
   return startErrorVerdict(context, container, message)
+}
+
+export function hookVerdict(context: DiagnosisContext, container: PodContainer): Verdict {
+  const { pod, spec, path } = container
+  const { reason, fix, source } = actionMistake(context, container, {}) ?? {}
+  const detail = reason ? `, because ${reason}` : ''
+  const cause = { type: 'hookFails', container: spec.name, detail, fix } as const
+  return stuck(cause, source ?? context.podSource(pod, [...path, 'lifecycle', 'postStart']))
 }
 
 /** Explains an error of the kubelet or the runtime while a container is being created or started. */
@@ -141,14 +149,15 @@ export function startErrorVerdict(
 ): Verdict {
   if (initOomKilled.test(message)) return tinyLimitVerdict(context, container, message)
   const { pod, spec, path } = container
+  const own = volumeMistake(context, container, message)
+  if (own) return crashFor(container, own, message)
   const program = missingProgram(message)
   if (program) {
     const source = context.podSource(pod, [...path, 'command'], [...path, 'args'])
-    return stuck(
-      { type: 'noProgram', image: shortImage(spec.image ?? ''), program },
-      source,
-      message,
-    )
+    const isImageKnown = context.machinery?.hiddenFiles(pod, spec.name, program) !== undefined
+    const mayBeHidden = !isImageKnown && mayHidePrograms(spec)
+    const image = shortImage(spec.image ?? '')
+    return stuck({ type: 'noProgram', image, program, mayBeHidden }, source, message)
   }
   if (/non-root|runAsNonRoot/.test(message)) {
     const field = message.includes('runAsUser breaks') ? 'runAsUser' : 'runAsNonRoot'

@@ -6,32 +6,38 @@ import { serviceSelects } from '../../../api/machinery/service-selector'
 import type { KubeObject } from '../../../api/object'
 import { isStandIn } from '../../../lab/calls/stand-in-images'
 import type { Verdict } from '../../../lab/diagnosis/diagnosis'
-import { podContainers } from '../containers/containers'
-import { probeFailure } from '../containers/probes'
+import { type PodContainer, podContainers } from '../containers/containers'
+import { isAbout, probeFailure } from '../containers/probes'
 import { variableSource, variablesIn } from '../containers/variables'
 import type { DiagnosisContext } from '../context'
 import { fieldSource, remark } from '../verdict'
 
 /** The official image since version 4, whose SASLprep prohibits control characters. */
 const strictMongo = /(^|\/)mongo($|@|:(?![23]\b))/
+const errored = /^Liveness probe errored/
 
-/** Finds a liveness probe that fails, before the kubelet kills its container. */
+/** Finds a liveness probe that fails, before the kubelet kills its container, or that can't run. */
 export function livenessRemark(
   context: DiagnosisContext,
   pods: readonly Pod[],
 ): Verdict | undefined {
+  const neverRan = (one: PodContainer) =>
+    context.latestEvent(
+      one.pod,
+      (event) => isAbout(one, event) && errored.test(`${event.message}`),
+    ) && context.machinery?.hasEverPassed(one.pod, one.spec.name, 'liveness') === false
   const container = pods
     .filter((pod) =>
       context.objects.eventsOf(pod).some(({ message }) => message?.startsWith('Liveness')),
     )
     .flatMap(podContainers)
-    .find(({ pod, spec }) => context.machinery?.failsLiveness(pod, spec.name))
+    .find((one) => context.machinery?.failsLiveness(one.pod, one.spec.name) || neverRan(one))
   if (!container) return undefined
   const { cause, source } = probeFailure(context, container, 'liveness').verdict
-  const detail = cause?.type === 'probeFails' ? cause.detail : ''
+  if (cause?.type !== 'probeFails') return undefined
   const workload = context.workloadOf(container.pod).metadata.name
   const threshold = container.spec.livenessProbe?.failureThreshold ?? 3
-  return remark({ type: 'livenessFails', workload, detail, threshold }, source)
+  return remark({ ...cause, type: 'livenessFails', workload, threshold }, source)
 }
 
 /** Finds a MongoDB whose entrypoint goes on although it can't create the root user. */

@@ -61,6 +61,7 @@ const programs: Mistakes = {
   'a postStart hook that fails': set(`${web}.lifecycle`, {
     postStart: { exec: { command: ['false'] } },
   }),
+  "a volume over the image's programs": set(`${web}.volumeMounts[0].mountPath`, '/usr/sbin'),
   'a database without a password': set('$pod.containers[1].env', undefined, {
     given: {
       '$pod.containers[1].image': 'postgres:16',
@@ -116,6 +117,7 @@ const probes: Mistakes = {
   "a liveness probe's path": set(`${web}.livenessProbe`, { httpGet: { path: '/live', port: 80 } }),
   "a liveness probe's port": set('$pod.containers[1].livenessProbe', { tcpSocket: { port: 6380 } }),
   "a startup probe's port": set(`${web}.startupProbe`, { tcpSocket: { port: 8080 } }),
+  "a readiness probe's host": set(`${web}.readinessProbe.httpGet.host`, 'web', servers),
   'a readiness gate': set('$pod.readinessGates', [{ conditionType: 'example.com/ok' }], servers),
 }
 
