@@ -150,7 +150,7 @@ describe('a Dockerfile', () => {
     ['FROM alpine\n\nRUN true && \\\n  # why\n  foo', 3, /exit code 127: sh: foo: not found/],
     ['FROM alpine\nUSER tim\nRUN ls', 3, /unable to find user tim/],
     ['FROM alpine\nRUN sleep 3600', 2, /didn't end within 10 minutes. Start servers with CMD/],
-    ['FROM alpine\nRUN wget https://example.com', 2, /A build has no network here/],
+    ['FROM alpine\nRUN apt-get update', 2, /apt-get: not found/],
     ['FROM alpine\nCOPY --form=a b c', 2, /unknown flag: --form/],
     ['FROM alpine\nEXPOSE web', 2, /EXPOSE needs port numbers/],
     ['FROM alpine\nRUN <<EOF\nls', 2, /has no end. Add a line with EOF/],
@@ -169,15 +169,16 @@ describe('a Dockerfile', () => {
     'FROM alpine\nARG U=7\nCOPY --chown=$U . /a\nRUN test $(stat -c %u%g /a) = 77',
     'FROM alpine\nARG U=tim\nRUN addgroup -g 700 a && adduser -D -G a $U\nCOPY --chown=$U:a note /\nUSER $U\nRUN test $(stat -c %u:%g /note) = 1000:700 && touch ~/a',
     'FROM debian\nRUN useradd -m -u 9000 tim\nUSER tim\nRUN test $(id -g) = 9000 && touch ~/a',
+    'FROM alpine\nCOPY note yarn.lock* /\nEXPOSE $UNSET 80:80',
     'FROM alpine\nRUN --mount=type=cache,target=/c true\nEXPOSE 80-81',
   ])('%j builds', (dockerfile) => {
     expect(build(c, 'my-app', dockerfile, { note: '' })).toEqual({ notes: [] })
   })
 
   it.each([
-    ['ADD https://example.com/a /', 'refused download https://example.com/a'],
+    ['ADD https://example.com/a /', 'guessed operand https://example.com/a'],
     ['RUN wget example.com', 'refused download example.com'],
-    ['RUN --mount=type=secret,id=a cat /run/secrets/a', 'refused option RUN --mount'],
+    ['RUN --mount=type=secret,id=a cat /run/secrets/a', 'ignored option RUN --mount'],
     ['COPY --parents note /', 'ignored option COPY --parents'],
     ['ONBUILD RUN true', 'ignored program ONBUILD'],
     [`ENV A=\${PATH%:*}`, `refused operand \${PATH%:*}`],

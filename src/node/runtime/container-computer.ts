@@ -3,6 +3,7 @@ import type { Timer } from '../../sim/process'
 import { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Gap } from '../../std/gap'
+import { isPort } from '../../std/ports'
 import type { FileSystem } from '../../userland/files/file-system'
 import { usesMusl } from '../../userland/files/musl'
 import { root } from '../../userland/files/user'
@@ -116,18 +117,15 @@ export class ContainerComputer implements Computer {
 
   get declared(): ContainerDeclaration {
     const { image, ports, isTask = false, isBatch = false, servicePorts = [] } = this.#config
-    // For an image that the user built, its EXPOSE ports are more reliable than the pod's `ports`.
     const { ports: exposed = [], built } = this.#options.image
     const pod = this.#options.sandbox.config.name
-    if (built && exposed.length > 0) return { image, pod, ports: exposed, isTask, isBatch }
-    return {
-      image,
-      pod,
-      ports: ports.map(({ containerPort }) => containerPort),
-      isTask,
-      isBatch,
-      servicePorts,
-    }
+    const own = ports.map(({ containerPort }) => containerPort)
+    if (!built || exposed.length === 0)
+      return { image, pod, ports: own, isTask, isBatch, servicePorts }
+    // EXPOSE may be outdated, or a variable may move the port, if the pod names only other ones.
+    const others = own.some((port) => exposed.includes(port)) ? [] : own
+    const moved = [Number(this.#config.env.PORT)].filter(isPort)
+    return { image, pod, ports: [...new Set([...exposed, ...others, ...moved])], isTask, isBatch }
   }
 
   get standIn(): StandIn | undefined {

@@ -3,8 +3,10 @@
 import { type Task, wait } from '../../sim/task'
 import { millis } from '../../sim/time'
 import { refusedGap } from '../../std/gap'
+import type { FileNode } from '../files/node'
 import type { Computer, Fallback, Process, Program } from '../shell/process'
 import { type Image, isPartial } from './image'
+import { isNearMiss } from './near-miss'
 import { kubectl } from './programs/kubectl'
 import { bindsLoopback } from './servers/bind-options'
 import { assumedGap, printGap, skippedGap } from './servers/gaps'
@@ -32,6 +34,19 @@ function failsUnconditionally(args: readonly string[]): boolean {
   const statements = (args.at(-1) ?? '').split(/[;\n]/).filter((text) => text.trim() !== '')
   const last = statements.pop()?.trim() ?? ''
   return constantFailure.test(last) && !statements.some((text) => /\b(exit|exec)\b/.test(text))
+}
+
+/** Whether a path differs by one letter, outside its extension, from that of a file in the image. */
+function isTypoIn(image: Image, path: string): boolean {
+  const segments = path.split('/').filter((segment) => segment !== '' && segment !== '.')
+  const name = segments.pop() ?? ''
+  const entriesOf = (node: FileNode | undefined) =>
+    node?.type === 'folder' ? node.entries : undefined
+  const siblings = segments.reduce((all, one) => entriesOf(all?.get(one)), entriesOf(image.files()))
+  const extension = /\.\w+$/.exec(name)?.[0] ?? ''
+  return [...(siblings ?? [])].some(
+    ([other, { type }]) => type === 'file' && other.endsWith(extension) && isNearMiss(name, other),
+  )
 }
 
 const missingFileGap = (path: string) =>
@@ -119,6 +134,10 @@ export class ImageFallback implements Fallback {
     return mayExist
   }
 
+  isExec(process: Process): boolean {
+    return process.pid !== this.initPid && !this.#isPartOfScript(process)
+  }
+
   notePackage(): void {
     this.#hasPackages = true
   }
@@ -147,7 +166,8 @@ export class ImageFallback implements Fallback {
     isTask = false,
   ): Program | undefined {
     // Even in a complete image, a Job's script may need the output file of a guessed command.
-    const mayMiss = this.isPartial || this.#context.computer.declared?.isBatch
+    const { image, computer } = this.#context
+    const mayMiss = this.isPartial || image.built || computer.declared?.isBatch
     if (!mayMiss || this.#isDescribed(program) || program === this.unknownProgram) return undefined
     if (code > signalCodeBase || failsUnconditionally(args)) return undefined
     const isCausedByMiss = code === 0 ? this.#scriptGuess && !isTask : this.#hasMissSince(0)
@@ -199,13 +219,14 @@ export class ImageFallback implements Fallback {
 
   #mayExist(path: string): boolean {
     const contains = (directory: string) => path.startsWith(`${directory}/`)
-    const { configDirectories } = this.#context
-    return this.isPartial && !runtimeDirectories.some(contains) && !configDirectories.some(contains)
+    const { image, configDirectories } = this.#context
+    if (!this.isPartial || (image.built && isTypoIn(image, path))) return false
+    return !runtimeDirectories.some(contains) && !configDirectories.some(contains)
   }
 
   *#runCommand(process: Process): Task<number> {
     this.missCount++
-    if (this.isPartial && this.#isPartOfScript(process)) {
+    if ((this.isPartial || this.#context.image.built) && this.#isPartOfScript(process)) {
       if (!this.#scriptGuess) this.#openPorts(process)
       this.#scriptGuess = process
     }

@@ -156,6 +156,8 @@ export interface Fallback {
   guessPath(name: string): string | undefined
   /** Records that a file was not found. Returns whether the real image may have it. */
   noteMissingFile(path: string): boolean
+  /** Whether a probe, a hook or the user has started a process, and not the container's command. */
+  isExec(process: Process): boolean
   /** Records that a package was installed, of whose files only programs exist here. */
   notePackage(): void
   /** Records that a placeholder has responded, where the real server may have sent more. */

@@ -5,11 +5,10 @@ import { Future, type Task } from '../../../sim/task'
 import type { Micros } from '../../../sim/time'
 import { type Gap, guessedGap, refusedGap } from '../../../std/gap'
 import { FileSystem } from '../../../userland/files/file-system'
-import { makePath } from '../../../userland/files/make-path'
-import { newProgram } from '../../../userland/files/node'
 import type { FileTree } from '../../../userland/files/tree'
-import { absolute } from '../../../userland/files/walk'
+import { ImageFallback } from '../../../userland/images/fallback'
 import type { Image } from '../../../userland/images/image'
+import { addExecutable } from '../../../userland/images/packages/install'
 import { describedProgramName } from '../../../userland/images/stand-ins/guessed-service'
 import { Connection } from '../../../userland/net/connection'
 import type { Network, NetworkResult } from '../../../userland/net/network'
@@ -32,6 +31,12 @@ export const emptyConfig: ContainerConfig = {
   annotations: {},
 }
 
+/** Matches the programs of real base images that their descriptions lack. */
+const undescribedProgram =
+  /^(a2(en|dis)\w+|chpasswd|corepack|docker-php-.*|dpkg.*|(group|user)(mod|del)|ldconfig|pecl|update-.*)$/
+/** Matches the files of a distribution, of which a description has only a few. */
+const systemFile = /^\/(etc|usr\/(lib|local|share)|var\/(cache|lib|log))\/(?!s?bin\/)/
+
 /**
  * The environment in which a Dockerfile's RUN instructions execute: on the user's workstation,
  * without a network.
@@ -39,24 +44,23 @@ export const emptyConfig: ContainerConfig = {
 export class BuildComputer implements Computer {
   readonly hostname = 'buildkitsandbox'
   readonly network: Network = offlineNetwork((host) => {
-    const notice = 'A build has no network here. Open the file in a tab and use COPY.'
-    this.offlineGap = refusedGap('download', host, notice)
-    this.recordGap(this.offlineGap)
+    this.recordGap(refusedGap('download', host, 'A build has no network here.'))
   })
-  /** The gap of the latest attempt to use the network. Undefined if there was none. */
-  offlineGap: Gap | undefined
+  /** The latest missing file that the real base image may have. Undefined if there was none. */
+  missingSystemFile: string | undefined
   readonly files: FileSystem
   readonly processes: ProcessTable
   readonly cgroup: Cgroup
-  /**
-   * The names of programs that ran but are not simulated, so that the files they would have created
-   * are unknown.
-   */
-  readonly unknownTools = new Set<string>()
+  /** What ran but isn't simulated, so that the files that it would have created are unknown. */
+  readonly #unknownTools: Set<string>
   readonly #env: ProcessEnv
   readonly #image: Image
+  readonly #fallback: ImageFallback
 
-  constructor(env: ProcessEnv, image: Image) {
+  constructor(env: ProcessEnv, image: Image, unknownTools: Set<string>) {
+    this.#unknownTools = unknownTools
+    const partial = { ...image, guess: true }
+    this.#fallback = new ImageFallback({ image: partial, computer: this, configDirectories: [] })
     this.#env = env
     this.#image = image
     this.cgroup = createUserCgroup(env)
@@ -74,6 +78,9 @@ export class BuildComputer implements Computer {
       layerSpace: space,
       memory: undefined,
       onMountAccess: () => {},
+      onMissing: (path) => {
+        if (systemFile.test(path)) this.missingSystemFile = path
+      },
     })
     this.processes = new ProcessTable(this, (process) => void env.spawn(process.run()))
   }
@@ -83,7 +90,21 @@ export class BuildComputer implements Computer {
     return this.files.mounts.find(({ at }) => at === '')?.tree as FileTree
   }
 
+  /** Undefined until a step is skipped, which may have installed any program. */
+  get fallback(): ImageFallback | undefined {
+    return this.#unknownTools.size > 0 ? this.#fallback : undefined
+  }
+
+  noteMissingProgram(name: string): void {
+    if (undescribedProgram.test(name)) this.#unknownTools.add(name)
+  }
+
   recordGap(gap: Gap): string {
+    const { handling, kind, name } = gap
+    const isSystemPackage =
+      kind === 'package' && /^ap[tk]/.test(this.processes.current?.args[0] ?? '')
+    if (handling === 'refused' || (isSystemPackage && !/^lib|-dev$/.test(name)))
+      this.#unknownTools.add(kind === 'download' ? `the download from ${name}` : name)
     return recordComponentGap(this.#env, gap)
   }
 
@@ -119,15 +140,11 @@ export class BuildComputer implements Computer {
    * and creates only the file that `-o` names.
    */
   *#runUnknownTool(process: Process): Task<number> {
-    const { args, files } = process
+    const { args } = process
     const name = args[0]?.split('/').at(-1) ?? ''
-    this.unknownTools.add(name)
+    this.#unknownTools.add(name)
     const output = args[args.indexOf('-o') + 1]
-    if (args.includes('-o') && output && !output.endsWith('/')) {
-      const path = makePath(files, absolute(files.cwd, output), true)
-      files.write(path, newProgram('guess').content)
-      files.changeMode(path, 0o755)
-    }
+    if (args.includes('-o') && output && !output.endsWith('/')) addExecutable(process, output)
     const line = [name, ...args.slice(1)].join(' ')
     yield* process.print(
       this.recordGap(guessedGap('program', name, `simulated: ${line} is taken as done\n`)),

@@ -8,13 +8,14 @@ import { recordComponentGap } from '../../../sim/notices'
 import type { ProcessEnv } from '../../../sim/process'
 import type { Task } from '../../../sim/task'
 import { bytesOf, textOf } from '../../../std/bytes'
-import { type Gap, guessedGap, ignoredGap, refusedGap } from '../../../std/gap'
+import { type Gap, guessedGap, ignoredGap } from '../../../std/gap'
 import { treeOf } from '../../../userland/files/build'
 import { FileSystem } from '../../../userland/files/file-system'
 import { type Directory, type FileNode, newDirectory, newFile } from '../../../userland/files/node'
 import { FileTree } from '../../../userland/files/tree'
 import { scratch } from '../../../userland/images/bases/base'
 import { type Image, isPartial, standInGap } from '../../../userland/images/image'
+import { guess } from '../../../userland/images/stand-ins/guess'
 import { parseMode } from '../../../userland/shell/programs/files/mode'
 import { argvOf } from '../command'
 import type { ImageResolution } from '../images/registry'
@@ -136,9 +137,10 @@ class Build {
     for (const gap of gaps) {
       if (gap.handling === 'refused') return recordComponentGap(this.#env, gap)
       this.#note(instruction, gap)
+      if (instruction.name === 'RUN') this.#stages.get(plan)?.unknownTools.add(gap.name)
     }
     const failure = yield* this.#apply(plan, instruction)
-    // What was ignored, such as a mount, may be what the instruction needed.
+    // What was ignored, such as `--parents`, may be what the instruction needed.
     for (const gap of failure === undefined ? [] : gaps)
       recordComponentGap(this.#env, { ...gap, handling: 'refused' })
     return failure === undefined
@@ -154,15 +156,11 @@ class Build {
     if (name !== 'RUN') return instructions[name]?.(stage, instruction, this.#notes)
     const failure = yield* executeRun(this.#env, stage, instruction)
     if (failure === undefined || stage.unknownTools.size === 0) return failure
+    // An ignored mount explains the failure, and has its note already.
+    if (instructionGaps(instruction).length > 0) return undefined
     const tools = [...stage.unknownTools].join(', ')
-    this.#note(
-      instruction,
-      guessedGap(
-        'program',
-        'RUN',
-        `RUN failed, maybe because ${tools} isn't simulated: ${failure}`,
-      ),
-    )
+    const gap = guessedGap('program', 'RUN', `${tools} isn't simulated, and then ${failure}`)
+    this.#note(instruction, gap)
     return undefined
   }
 
@@ -178,6 +176,7 @@ class Build {
     if (base.guess && !base.built && !parent) recordComponentGap(this.#env, standInGap(plan.base))
     const stage = new BuildStage(base, this.#plan.globals, buildArgsOf(this.#request))
     if (parent) stage.inherit(parent)
+    else if (base !== emptyImage && isPartial(base)) stage.unknownTools.add(plan.base)
     this.#stages.set(plan, stage)
     return undefined
   }
@@ -204,18 +203,19 @@ class Build {
     }
     const url = words.find((word) => /^((https?|git|ssh):|git@)/.test(word))
     if (url && name === 'COPY') return "source can't be a URL for COPY"
-    if (url) {
-      const notice = `ADD can't download ${url} here. Open the file in a tab and copy that.`
-      return recordComponentGap(this.#env, refusedGap('download', url, notice))
-    }
     const from = flags.get('from')
-    const source =
+    const found =
       from === undefined ? this.#contextSource(stage, documents) : this.#imageNamed(from)
-    if (typeof source === 'string') return source
+    if (typeof found === 'string') return found
+    // A Java archive is compiled before the build, which the user can't do here.
+    const isArchive = from === undefined && words.every((word) => /\.[jw]ar$/.test(word))
+    const maker = url ? 'its download' : isArchive && 'its compilation'
+    const source = maker ? { ...found, unknownTools: new Set([maker]) } : found
     const flag = (key: string) =>
       splitDockerfileWords(flags.get(key) ?? '', stage.variables).join('')
     // A user ID without a group is also the group ID.
-    const owner = flag('chown') ? stage.user(flag('chown').replace(/^\d+$/, '$&:$&')) : undefined
+    const chown = flag('chown').replace(/^\d+$/, '$&:$&')
+    const owner = chown ? stage.user(stage.knownUser(chown)) : undefined
     if (typeof owner === 'string') return `${name} --chown: ${owner}.`
     const mode = flag('chmod') ? parseMode(flag('chmod'), 0) : undefined
     if (flag('chmod') && !mode)
@@ -318,7 +318,7 @@ function checkStart(image: Image): string | undefined {
     [{ at: '', tree: new FileTree(image.files() as Directory) }],
     () => 0,
   )
-  const computer = { program: (name: string) => findProgram(image, name), files }
+  const computer = { program: (name: string) => findProgram(image, name) ?? guess, files }
   const user = { uid: 0, gid: 0 }
   const context = {
     computer,
@@ -340,8 +340,8 @@ const shellBuiltins =
  * checked.
  */
 function unwrapShellForm(args: readonly string[]): readonly string[] {
-  const [, flag, text = ''] = args
+  const [shell = '', flag, text = ''] = args
   const words = text.trim().split(/\s+/)
-  const isPlain = flag === '-c' && /^[\w./-]+$/.test(words[0] ?? '')
+  const isPlain = shell.endsWith('sh') && flag === '-c' && /^[\w./-]+$/.test(words[0] ?? '')
   return isPlain && !shellBuiltins.test(words[0] ?? '') ? words : args
 }

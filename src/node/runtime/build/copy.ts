@@ -22,10 +22,7 @@ import type { BuildStage } from './stage'
 /** The files that COPY reads from: the build context, another build stage, or an image. */
 export interface CopySource {
   readonly files: Directory
-  /**
-   * The unsimulated tools that ran in the source stage. They may have created files that `files`
-   * lacks.
-   */
+  /** The skipped steps that may have created files that `files` lacks. */
   readonly unknownTools?: ReadonlySet<string>
   /**
    * Whether the source has no directories, like files from the editor. `src/app.py` then also
@@ -55,21 +52,21 @@ interface Match {
 const directoryNames =
   /^(_site|build|dist|html|lib|node_modules|out|packages|public|publish|site|site-packages|static|target|vendor|venv|www|\..+)$/
 
+const webRoot = /\/(html|htdocs|www)\b/
+
 export interface CopyResult {
   /** The source paths that don't exist. If there are any, nothing was copied. */
   readonly missing: readonly string[]
-  /**
-   * The source paths that an unsimulated tool is assumed to have created. A placeholder was copied
-   * for each.
-   */
+  /** The source paths that a skipped step is assumed to have created. Each got a placeholder. */
   readonly assumed: readonly string[]
 }
 
 /** Copies files into a build stage, for a Dockerfile's COPY or ADD. */
 export function copyInto(stage: BuildStage, from: CopySource, options: CopyOptions): CopyResult {
   const { sources, target, now } = options
-  const found = sources.map((source) => matchSource(from, source, now))
-  const missing = sources.filter((_, i) => found[i]?.length === 0)
+  const found = sources.map((source) => matchSource(from, source, options))
+  const isOptional = (source: string) => source.includes('*') && found.flat().length > 0
+  const missing = sources.filter((source, i) => found[i]?.length === 0 && !isOptional(source))
   if (missing.length > 0) return { missing, assumed: [] }
   const assumed = sources.filter((_, i) => found[i]?.[0]?.isAssumed)
   const tree = new FileTree(stage.image.files())
@@ -90,6 +87,9 @@ export function copyInto(stage: BuildStage, from: CopySource, options: CopyOptio
       putNode(tree, system, makeOwned(files, directory, options), [file, node], options)
     }
   }
+  // A directory may lack programs that a skipped step makes. Those in a web root don't run.
+  if (all.some(({ node }) => node.type === 'folder') && !webRoot.test(path))
+    for (const tool of from.unknownTools ?? []) stage.unknownTools.add(tool)
   stage.setFiles(tree.root, tree.written)
   return { missing, assumed }
 }
@@ -129,7 +129,8 @@ function splitPath(path: string): readonly [directory: string, file: string] {
  * Returns the files and directories that a source path or glob matches, such as `.`, `src/` or
  * `*.txt`.
  */
-function matchSource(from: CopySource, source: string, now: Micros): readonly Match[] {
+function matchSource(from: CopySource, source: string, options: CopyOptions): readonly Match[] {
+  const { target, now } = options
   const segments = source.split('/').filter((segment) => segment !== '' && segment !== '.')
   const files = new FileSystem([{ at: '', tree: new FileTree(from.files) }], () => now).for(root)
   const last = segments.at(-1) ?? ''
@@ -142,10 +143,11 @@ function matchSource(from: CopySource, source: string, now: Micros): readonly Ma
     return stat.ok ? [{ name: path.split('/').at(-1) ?? '', node: stat.value }] : []
   })
   if (found.length > 0) return found
-  if (from.isFlat && segments.length > 1) return matchSource(from, last, now)
-  if (!from.unknownTools?.size || /[*?[]/.test(last)) return []
-  const node = placeholderFor(last, source.endsWith('/'), from.unknownTools)
-  return [{ name: last, node, isAssumed: true }]
+  if (from.isFlat && segments.length > 1) return matchSource(from, last, options)
+  if (!from.unknownTools?.size) return []
+  const isDirectory = /[/*]$|\.next\//.test(source) || (webRoot.test(target) && !last.includes('.'))
+  const node = placeholderFor(last, isDirectory, from.unknownTools)
+  return [{ name: last.replaceAll('*', 'app'), node, isAssumed: true }]
 }
 
 /**

@@ -91,12 +91,9 @@ export const instructions: { readonly [name: string]: InstructionHandler } = {
   },
   EXPOSE(stage, { text }) {
     // For a port range, this keeps only the first and the last port.
-    const ports = splitDockerfileWords(text, stage.variables).flatMap((word) =>
-      word
-        .replace(/\/(tcp|udp|sctp)$/i, '')
-        .split('-')
-        .map(Number),
-    )
+    const ports = splitDockerfileWords(text, stage.variables)
+      .flatMap((word) => word.replace(/^.*:|\/(tcp|udp|sctp)$/gi, '').match(/[^-]+/g) ?? [])
+      .map(Number)
     const isValid = ports.every((port) => Number.isInteger(port) && port > 0 && port < 65_536)
     if (!isValid) return 'EXPOSE needs port numbers, like EXPOSE 8080.'
     stage.update({ ports: [...new Set([...(stage.image.ports ?? []), ...ports])] })
@@ -116,7 +113,7 @@ export const instructions: { readonly [name: string]: InstructionHandler } = {
     return undefined
   },
   USER(stage, { text }) {
-    stage.update({ user: expandVariables(text, stage.variables) })
+    stage.update({ user: stage.knownUser(expandVariables(text, stage.variables)) })
     return undefined
   },
   VOLUME(stage, { text }) {

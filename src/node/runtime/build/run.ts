@@ -1,4 +1,5 @@
 import type { Instruction } from '../../../lab/commands/dockerfile'
+import { recordComponentGap } from '../../../sim/notices'
 import type { ProcessEnv } from '../../../sim/process'
 import { Future, firstOf, type Task, wait } from '../../../sim/task'
 import { type Micros, minutes } from '../../../sim/time'
@@ -33,12 +34,13 @@ export function* executeRun(
   const args = commandOf(stage, instruction)
   const user = stage.user()
   if (typeof user === 'string') return `RUN can't start: ${user}. Use USER with a user that exists.`
-  const computer = new BuildComputer(env, stage.image)
+  const computer = new BuildComputer(env, stage.image, stage.unknownTools)
   const { code, stderr } = yield* runCommand(env, computer, stage, { args, ...user })
-  for (const tool of computer.unknownTools) stage.unknownTools.add(tool)
+  if (code !== 0 && code !== 127 && computer.missingSystemFile)
+    stage.unknownTools.add(computer.missingSystemFile)
   if (code === undefined) {
     const notice = `RUN didn't end within ${runTimeout / minutes(1)} minutes. Start servers with CMD.`
-    return computer.recordGap(refusedGap('program', 'RUN', notice))
+    return recordComponentGap(env, refusedGap('program', 'RUN', notice))
   }
   const { tree } = computer
   if (code === 0 || stage.unknownTools.size > 0) {
@@ -46,8 +48,7 @@ export function* executeRun(
     if (code === 0) return undefined
   }
   const [lastLine = ''] = stderr.trimEnd().split('\n').slice(-1)
-  const hint = computer.offlineGap ? ` ${computer.offlineGap.notice}` : ''
-  return `RUN ended with exit code ${code}${lastLine === '' ? '' : `: ${lastLine}`}.${hint}`
+  return `RUN ended with exit code ${code}${lastLine === '' ? '' : `: ${lastLine}`}.`
 }
 
 /** Returns the arguments of a RUN in exec form or shell form, including its here-documents. */

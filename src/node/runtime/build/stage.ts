@@ -29,9 +29,7 @@ export class BuildStage {
   shell: readonly string[] = ['/bin/sh', '-c']
   /** The bytes that the build has added to the base image. */
   addedBytes = 0
-  /**
-   * The unsimulated tools that ran in this stage. Any missing file is assumed to be their output.
-   */
+  /** The tools and steps that the build has skipped. A missing file may be their output. */
   readonly unknownTools = new Set<string>()
   /** Whether this stage has set CMD itself, instead of inheriting it from the base image. */
   hasCommand = false
@@ -83,5 +81,10 @@ export class BuildStage {
       name === undefined ? others : { ...others, user: name },
     )
     return owner.ok ? owner : owner.error
+  }
+
+  /** Returns `name`, or an ID in its place if only a skipped step can have added that user. */
+  knownUser(name: string): string {
+    return this.unknownTools.size > 0 && typeof this.user(name) === 'string' ? '65532:65532' : name
   }
 }

@@ -202,7 +202,11 @@ export const languageImages = [
   ...images(
     'mcr.microsoft.com/dotnet/sdk mcr.microsoft.com/dotnet/runtime mcr.microsoft.com/dotnet/aspnet',
     90,
-    compiler('dotnet', 'dotnet', ['bash'], ({ version }) => `${version}\n`),
+    (tag) => ({
+      ...compiler('dotnet', 'dotnet', ['bash'], ({ version }) => `${version}\n`)(tag),
+      users: ['app:x:1654:1654::/home/app:/bin/sh'],
+      variables: { APP_UID: '1654' },
+    }),
     { version: '9.0.11' },
   ),
 ]

@@ -106,7 +106,11 @@ export function php(
     cmd: tag.has('fpm') ? ['php-fpm'] : isServer ? ['apache2-foreground'] : ['php', '-a'],
     workingDir: isServer ? '/var/www/html' : '/',
     ...(isServer ? { ports: [80], stopSignal: 'SIGWINCH' } : {}),
-    variables: { PHP_VERSION: tag.version, APACHE_CONFDIR: '/etc/apache2' },
+    variables: {
+      PHP_VERSION: tag.version,
+      PHP_INI_DIR: '/usr/local/etc/php',
+      APACHE_CONFDIR: '/etc/apache2',
+    },
     programs: {
       php: program,
       apache2: httpdOf(apacheOptions),

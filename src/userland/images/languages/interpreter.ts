@@ -8,6 +8,7 @@ import { printGap } from '../servers/gaps'
 import { newLineReader } from '../servers/lines'
 import { pythonHttpServer } from './http-server'
 import { piScriptOutput } from './pi'
+import { createVenv, pip } from './pip'
 import { serveScript } from './script-server'
 import { parseSimpleScript, runStatements } from './statements'
 
@@ -22,6 +23,8 @@ export interface InterpreterOptions {
   /** Returns the interpreter's error message and exit code for a script file that doesn't exist. */
   readonly missing: (path: string, absolutePath: string) => readonly [text: string, code: number]
 }
+
+const flagWithValue = /^(-[drWX]|--(require|import|loader|env-file))$/
 
 /**
  * Creates a language interpreter that runs simple scripts and guesses the behavior of all others.
@@ -44,17 +47,26 @@ export function interpreter(options: InterpreterOptions): Program {
     const [first, second = ''] = args
     if (language === 'python' && first === '-m') {
       if (second === 'http.server') return yield* pythonHttpServer(process, args.slice(2))
+      if (second === 'pip') return yield* pip(process, args.slice(2))
+      if (second === 'venv') return createVenv(process, args.slice(2))
       return yield* serveScript(process, '')
     }
     if (language === 'php' && process.args.includes('-S')) return yield* serveScript(process, '')
-    const flag = args.findIndex((arg) => /^-\w+$/.test(arg) && arg.endsWith(codeFlag.slice(1)))
-    if (flag >= 0) return yield* runCode(process, args[flag + 1] ?? '', language)
-    const path = args.find((arg) => !arg.startsWith('-'))
+    const isCodeFlag = (arg = '') => /^-\w+$/.test(arg) && arg.endsWith(codeFlag.slice(1))
+    const isOperand = (arg: string, before = '') => arg[0] !== '-' && !flagWithValue.test(before)
+    const at = args.findIndex((arg, i) => isCodeFlag(args[i - 1]) || isOperand(arg, args[i - 1]))
+    const path = args[at]
     if (path === undefined) return yield* runRepl(process, options)
-    const script = language === 'node' && !process.files.exists(path) ? `${path}.js` : path
-    const read = process.files.read(script)
+    if (isCodeFlag(args[at - 1])) return yield* runCode(process, path, language)
+    const { files, computer } = process
+    const script = language === 'node' && files.exists(`${path}.js`) ? `${path}.js` : path
+    const read = files.read(script)
     if (read.ok) return yield* runCode(process, textOf(read.value), language)
-    const [text, code] = options.missing(path, absolute(process.files.cwd.replace(/\/$/, ''), path))
+    const fullPath = absolute(files.cwd.replace(/\/$/, ''), path)
+    // A directory has a main file, and only JavaScript is the output of a skipped compilation.
+    if (files.exists(path) || (language === 'node' && computer.fallback?.noteMissingFile(fullPath)))
+      return yield* serveScript(process, '')
+    const [text, code] = options.missing(path, fullPath)
     yield* process.errors.write(text)
     return code
   }

@@ -1,8 +1,9 @@
 import { type Task, wait } from '../../../sim/task'
 import { seconds } from '../../../sim/time'
 import { textOf } from '../../../std/bytes'
+import { absolute } from '../../files/walk'
 import type { Process, Program } from '../../shell/process'
-import { libraryGap } from '../packages/contents'
+import { addExecutable, recordLibrary } from '../packages/install'
 import { replaceProcess } from '../servers/execute'
 import { guess } from '../stand-ins/guess'
 import { describedProgramName } from '../stand-ins/guessed-service'
@@ -15,7 +16,7 @@ interface PackageJson {
   readonly devDependencies?: object
 }
 
-const installCommands = /^(i|install|ci|add|update)$/
+const installCommands = /^(i|install|ci|add|update|global)$/
 
 /**
  * Creates `npm` or `yarn`. Both run the scripts in `package.json`, and only pretend to install
@@ -23,15 +24,24 @@ const installCommands = /^(i|install|ci|add|update)$/
  */
 export function packageManager(name: 'npm' | 'yarn', version: string): Program {
   return function* (process) {
-    const positional = process.args.slice(1).filter((arg) => !arg.startsWith('-'))
-    if (/^(-v|--version)$/.test(process.args[1] ?? '')) {
+    const { args, computer } = process
+    const positional = args.slice(1).filter((arg) => !arg.startsWith('-'))
+    if (/^(-v|--version)$/.test(args[1] ?? '')) {
       yield* process.print(`${version}\n`)
       return 0
     }
     const [verb = name === 'yarn' ? 'install' : '', ...rest] = positional
+    if (/^(cache|config|prune)$/.test(verb)) return 0
+    // These flags name another `package.json`.
+    if (args.some((arg) => /^(-w|--(prefix|cwd|workspace))/.test(arg))) return yield* guess(process)
     const manifest = readPackage(process)
+    const own = typeof manifest === 'string' ? undefined : manifest
+    if (installCommands.test(verb) && (own || rest.length > 0)) {
+      // A build skips this script, which may compile the app.
+      if (own?.scripts?.postinstall && !computer.declared) yield* guess(process)
+      return yield* install(process, verb === 'global' ? rest.slice(1) : rest, own)
+    }
     if (typeof manifest === 'string') return yield* fail(process, name, manifest)
-    if (installCommands.test(verb)) return yield* install(process, manifest)
     const isRun = /^(run|run-script)$/.test(verb)
     const script = isRun ? (rest[0] ?? '') : verb
     const command = manifest.scripts?.[script] ?? defaultScript(process, script)
@@ -68,12 +78,15 @@ function* fail(process: Process, name: string, reason: string): Task<number> {
   return 1
 }
 
-function* install(process: Process, manifest: PackageJson): Task<number> {
-  const packages = { ...manifest.dependencies, ...manifest.devDependencies }
-  const count = Object.keys(packages).length
-  for (const name of Object.keys(packages)) process.computer.recordGap(libraryGap(name))
+function* install(process: Process, named: readonly string[], own?: PackageJson): Task<number> {
+  const isGlobal = process.args.some((arg) => /^(-g|(--)?global|--location=global)$/.test(arg))
+  const listed = isGlobal ? [] : Object.keys({ ...own?.dependencies, ...own?.devDependencies })
+  const packages = [...listed, ...named.map((name) => name.replace(/(?!^)@.*/, ''))]
+  const bin = isGlobal ? '/usr/local/bin' : 'node_modules/.bin'
+  for (const name of packages.flatMap((name) => recordLibrary(process, name)))
+    addExecutable(process, `${bin}/${name}`)
   yield* wait(process.computer.sleep(seconds(2)))
-  yield* process.print(`\nadded ${count} packages in 2s\n`)
+  yield* process.print(`\nadded ${packages.length} packages in 2s\n`)
   return 0
 }
 
@@ -85,9 +98,14 @@ function* runScript(
   process: Process,
   { name = 'app', version = '1.0.0' }: PackageJson,
   script: string,
-  command: string,
+  text: string,
 ): Task<number> {
-  if (process.computer.program(describedProgramName)) return yield* guess(process)
+  const { args, computer, files, variables } = process
+  if (computer.program(describedProgramName)) return yield* guess(process)
+  // yarn passes on all arguments after the script's name, and npm only those after `--`.
+  const last = args.indexOf(args.includes('--') || args[0] !== 'yarn' ? '--' : script)
+  const command = [text, ...(last < 0 ? [] : args.slice(last + 1))].join(' ')
+  variables.set('PATH', `${absolute(files.cwd, 'node_modules/.bin')}:${variables.get('PATH')}`)
   yield* process.print(`\n> ${name}@${version} ${script}\n> ${command}\n\n`)
   return yield* replaceProcess(process, ['/bin/sh', '-c', command])
 }

@@ -89,7 +89,8 @@ function addPythonLine(line: string, steps: Statement[], names: Map<string, Oper
  * statement.
  */
 function parseStatement(line: string, language: Language): Statement | 'nothing' | undefined {
-  if (/^(import|from|require|use|const \w+ = require)\b/.test(line)) return 'nothing'
+  // A file of the user's own may start a server when it is imported.
+  if (/^(import|from|require|use|const \w+ = require)\b(?!.*['"]\.)/.test(line)) return 'nothing'
   if (line === 'pass') return 'nothing'
   const printMatch = /^(?:print|console\.log|puts|echo|say)(?:\s*\(([\s\S]*)\)|\s+([\s\S]+))$/.exec(
     line,

@@ -97,7 +97,7 @@ export function* apk(process: Process): Task<number> {
       `(${i + 1}/${names.length}) Installing ${name} (${packageVersion(name)}-r0)\n`,
     )
     const programs = (packagePrograms(name) ?? []).filter((item) => !busyboxApplet.test(item))
-    if (installPrograms(process, programs, '/usr/bin', 'gnu/')) continue
+    if (installPrograms(process, programs, name === 'tini' ? '/sbin' : '/usr/bin', 'gnu/')) continue
     yield* process.errors.write('ERROR: Unable to write to the database: Read-only file system\n')
     return 1
   }

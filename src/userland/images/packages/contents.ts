@@ -21,6 +21,7 @@ const programs: { readonly [names: string]: string } = {
   file: 'file',
   'gettext gettext-base gettext-envsubst envsubst': 'envsubst',
   git: 'git',
+  'gnupg gnupg2': 'gpg',
   hey: 'hey',
   htop: 'htop',
   'iproute2 iproute2-ss': 'ip ss',
@@ -36,10 +37,12 @@ const programs: { readonly [names: string]: string } = {
   'postgresql-client postgresql16-client postgresql17-client': 'psql pg_isready',
   procps: 'free kill pgrep pkill ps pwdx top uptime vmstat w watch',
   psmisc: 'fuser killall pstree',
+  'py3-pip python3-pip': 'pip pip3 python3',
   'redis redis-tools': 'redis-cli',
   stress: 'stress',
   'stress-ng': 'stress-ng',
   sudo: 'sudo',
+  supervisor: 'supervisord',
   tcpdump: 'tcpdump',
   traceroute: 'traceroute',
   tree: 'tree',
@@ -52,14 +55,14 @@ const programs: { readonly [names: string]: string } = {
 
 /** Common packages whose contents aren't simulated. */
 const otherPackages = `apt-transport-https apt-utils autoconf automake build-base build-essential
-  ca-certificates cmake coreutils cron dialog findutils g++ gcc gnupg gnupg2 grep iperf iperf3
+  ca-certificates cmake coreutils cron dialog findutils g++ gcc grep iperf iperf3
   iptables libpq-dev libssl-dev linux-headers locales lsb-release make musl-dev nodejs npm openssh
-  openssh-client openssh-server perl php pkg-config py3-pip python3 python3-pip python3-venv rsync
-  screen sed shadow software-properties-common strace supervisor tar tini tmux tzdata xz-utils zsh`
+  openssh-client openssh-server perl php pkg-config python3 python3-venv rsync
+  screen sed shadow software-properties-common strace tar tini tmux tzdata xz-utils zsh`
 
 /** Returns the program that a package is named after, such as `aws` for `aws-cli`, if any. */
 function namesakeOf(name: string): readonly string[] {
-  const program = name.replace(/^(py|python)3-(?=pip$)|-?cli$|-client$|(?<=^node)js$/, '')
+  const program = name.replace(/-?cli$|-client$|(?<=^node)js$/, '')
   return /^(?!lib)[a-z][a-z\d+]*$/.test(program) ? [program] : []
 }
 
@@ -93,10 +96,6 @@ export function recordPackages({ computer }: Process, names: readonly string[]):
     .map((name) => computer.recordGap(assumedGap('package', name, `the package ${name} exists`)))
     .join('')
 }
-
-/** The gap of a package from pip or npm. */
-export const libraryGap = (name: string) =>
-  assumedGap('package', name, `the package ${name} exists. Its code doesn't run here`)
 
 /** Returns a made-up version for a package, derived from its name so that it is stable. */
 export function packageVersion(name: string): string {

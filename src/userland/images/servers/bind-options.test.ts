@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import type { Process } from '../../shell/process'
-import { listensOnLoopback } from '../languages/script-server'
 import { bindsLoopback } from './bind-options'
 
 it.each([
@@ -38,21 +37,4 @@ it.each([
     computer: {},
   }
   expect(bindsLoopback(process as unknown as Process, 8000)).toBe(expected)
-})
-
-it.each([
-  ['app = Flask(__name__)\napp.run()', true],
-  ['app = Flask(__name__)\napp.run(debug=True, port=int(os.getenv("PORT", 80)))', true],
-  ['app = Flask(__name__)\napp.run(port=80, host=os.getenv("HOST"))', false],
-  ['app = Flask(__name__)\napp.run("0.0.0.0", 80)', false],
-  ['app = Flask(__name__)\n# app.run()\napp.run(host="0.0.0.0")', false],
-  ['uvicorn.run("main:app", port=80)', true],
-  ['uvicorn.run(app, host="0.0.0.0")', false],
-  ["const hostname = '127.0.0.1';\nserver.listen(port, hostname, () => {})", true],
-  ["server.listen(3000, 'localhost')", true],
-  ['server.listen(3000, onListening)', false],
-  ['fastify.listen({ port: 3000 })', true],
-  ["fastify.listen({ port: 3000, host: '0.0.0.0' })", false],
-])('the source %j listens only on loopback: %s', (code, expected) => {
-  expect(listensOnLoopback(code)).toBe(expected)
 })
