@@ -167,10 +167,12 @@ function problemOf(
   if (!alarms[0]) return undefined
   const { entry, text } = alarms[0]
   const isStuck = entry.state === 'stuck' && entry.type !== 'machine'
+  const isPort = entry.cause?.type === 'notListening' || entry.cause?.type === 'onlyLoopback'
   return {
     ...wholeLine([text]),
     more: texts.slice(1),
     tone: isStuck && own.includes(entry) ? 'bad' : 'warn',
     source: isStuck && entry.source?.type === 'object' ? entry.source : undefined,
+    guessedPod: entry.isGuess && isPort ? entry.pod : undefined,
   }
 }

@@ -62,6 +62,8 @@ export interface Problem extends Line {
   readonly tone: 'warn' | 'bad'
   /** The field at which the cause begins. Undefined if it has none. */
   readonly source?: Extract<Source, { type: 'object' }> | undefined
+  /** The pod whose guessed port the cause rests on, as `namespace/name`. */
+  readonly guessedPod?: string | undefined
 }
 
 /** How a report accounts for an effect: by its headline's counts, in words, or in a count. */

@@ -54,3 +54,17 @@ it('a Dockerfile in a tab becomes an image that pods run', async () => {
   await page.apply(web(1, 'my-site:1.0'))
   await page.untilReady('web-', 1)
 })
+
+it('a failure that rests on a guessed port says so, and offers to describe the image', async () => {
+  await page.write('FROM node:22\nCMD ["node", "-e", "app.listen(3000)"]\n')
+  await page.click('build-image')
+  await submit(field('Image'), 'my-app:1.0')
+  await page.click('new-tab')
+  await page.apply(web(1, 'my-app:1.0'))
+  await page.advance('1m')
+  expect(page.text('narrator')).toContain('It listens on 3000. That is a guess')
+  await page.click(page.within('narrator').role('button', 'Describe image…'))
+  await page.until(() => field('Image'))
+  await submit(field('Ports'), '80')
+  expect(page.text('notice')).toContain('Described my-app:1.0')
+})

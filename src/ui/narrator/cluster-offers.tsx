@@ -1,6 +1,7 @@
 // What the narrator says about the cluster: the latest action's report, or else its status or a caption.
 
 import { Suspense, useEffect, useRef, useState } from 'react'
+import type { Pod } from '../../api/generated/core-v1'
 import { textAt } from '../../lab/explanations/caption'
 import {
   type ActionReport,
@@ -96,6 +97,7 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
         label: 'Show the line',
         run: () => showLine(session, source),
       }
+    const pod = session.cluster.pods.get(problem?.guessedPod ?? '')
     const id = isOpen && tone !== 'bad' ? 'action-progress' : 'result'
     const { subjects } = activityOf(session).captions().findLast(isInput) ?? {}
     return [
@@ -110,6 +112,7 @@ function LineOffers({ report }: { readonly report: ActionReport | undefined }) {
           outcome: isOpen ? undefined : outcome,
           problem,
           action,
+          correction: pod && { label: 'Describe image…', run: () => describeImage(session, pod) },
           subjects,
         },
         'report',
@@ -146,6 +149,11 @@ async function showLine(session: Session, { object, field }: NonNullable<Problem
     session.page,
     subjectOfPath(pathOfReference({ ...object, apiVersion: live?.apiVersion })),
   )
+}
+
+async function describeImage(session: Session, pod: Pod): Promise<void> {
+  const { openDescribeImageDialog } = await import('../commands/workloads/describe-image')
+  await openDescribeImageDialog(session, pod, pod.spec.containers[0]!)
 }
 
 /** Whether the clock is paused, and has hardly run since an action that needs it to. */

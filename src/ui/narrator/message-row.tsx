@@ -55,7 +55,7 @@ export function MessageText({ message }: Props) {
   )
 }
 
-export function MessageButtons({ message: { text, action, onClose } }: Props) {
+export function MessageButtons({ message: { text, action, correction, onClose } }: Props) {
   // The button usually disappears, so the narrator's text takes its focus.
   const press = (run: () => unknown) => (event: MouseEvent) => {
     event.currentTarget.closest('.narrator')?.querySelector<HTMLElement>('.narrator-text')?.focus()
@@ -68,6 +68,7 @@ export function MessageButtons({ message: { text, action, onClose } }: Props) {
           {action.label}
         </Button>
       )}
+      {correction && <Button onClick={press(correction.run)}>{correction.label}</Button>}
       {onClose && <CloseButton label={`Hide: ${text}`} tip="Hide" onClick={press(onClose)} />}
     </>
   )

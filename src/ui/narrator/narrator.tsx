@@ -80,7 +80,8 @@ function useFitted(message: Message | undefined) {
   const { size } = offersStore.use()
   // Measuring forces a layout, so a countdown's new digits don't repeat it.
   const length = [message, message?.problem].map((one) => `${one?.text}${one?.detail}`.length)
-  const room = [length, useWindowWidth(), isPresenting, size, message?.action?.label].join()
+  const button = message?.correction ?? message?.action
+  const room = [length, useWindowWidth(), isPresenting, size, button?.label].join()
   const [cut, setCut] = useState({ room, count: 0 })
   const count = cut.room === room ? cut.count : 0
   const fittings = message ? fittingsOf(message) : []

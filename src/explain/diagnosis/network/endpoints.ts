@@ -268,11 +268,11 @@ function deafVerdict(
   }
   const same = open.find((one) => one.port === targetPort)
   const at = ['spec', 'ports', service.spec.ports?.indexOf(port) ?? 0]
-  if (same?.isLoopbackOnly)
-    return stuck(
-      { type: 'onlyLoopback', pod: name, port: targetPort },
-      context.podSource(pod, ['spec', 'containers']),
-    )
+  const origin = { pod: keyOf(pod), ...(isGuessed(machinery, pod) && { isGuess: true as const }) }
+  if (same?.isLoopbackOnly) {
+    const source = context.podSource(pod, ['spec', 'containers'])
+    return { ...stuck({ type: 'onlyLoopback', pod: name, port: targetPort }, source), ...origin }
+  }
   const field = isStranger ? ['spec', 'selector'] : [...at, same ? 'protocol' : 'targetPort']
   const others = [
     ...new Set(open.map((one) => (same ? `${one.port}/${one.protocol}` : String(one.port)))),
@@ -283,9 +283,5 @@ function deafVerdict(
     port: same ? `${targetPort}/${port.protocol}` : String(targetPort),
     others,
   }
-  return {
-    ...stuck(cause, fieldSource(service, field)),
-    pod: keyOf(pod),
-    ...(isGuessed(machinery, pod) && { isGuess: true }),
-  }
+  return { ...stuck(cause, fieldSource(service, field)), ...origin }
 }
