@@ -29,7 +29,7 @@ const correct = {
   venv: `${venv}${install}${fromVenv}`,
   prefix: `${python}RUN ${install} --prefix=/i\n${python}COPY --from=0 /i /usr/local\n${gunicorn}`,
   user: `${python}RUN useradd -m a\nUSER a\nRUN python -m ${install}\nENV PATH=/home/a/.local/bin:$PATH\n${gunicorn}`,
-  uv: `${python}RUN pip install uv && uv sync\n${python}COPY --from=0 /app /app\n${gunicorn}`,
+  uv: `${python}RUN pip install --no-cache-dir uv && uv sync\n${python}COPY --from=0 /app /app\n${gunicorn}`,
   project: `${python}RUN pip install .\n${gunicorn}`,
   config: `${python}RUN ${install}\nCMD ["gunicorn", "-c", "settings.py", "app:app"]`,
   download: `FROM python:3.12\nRUN curl -sSL https://example.com | python3 -\nRUN poetry install\n${gunicorn}`,

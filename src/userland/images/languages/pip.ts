@@ -22,7 +22,8 @@ const serverPorts: { readonly [program: string]: number } = {
 }
 /** Matches the flags and the variables that may move a server from its default port. */
 const portSetting = /^(-c|--config|--env-file|(FLASK_RUN_|UVICORN_)?PORT$|GUNICORN_CMD_ARGS)/
-const flagWithValue = /^(-[cfirtw]|--(prefix|target|requirement|[\w-]+-(url|dir|host|links)))$/
+const flagWithValue =
+  /^(-[cfirtw]|--(prefix|target|requirement|(?!no-)[\w-]+-(url|dir|host|links)))$/
 
 /** `pip`: pretends to install packages, and adds the executables that they are named after. */
 export function* pip(process: Process, args = process.args.slice(1)): Task<number> {
