@@ -1,6 +1,7 @@
 // Files that a program can't use, because a volume hides them or gives them the wrong mode.
 
 import type { Pod } from '../../../api/generated/core-v1'
+import { lacksOctalZero } from '../../../api/machinery/file-mode'
 import { isWithin } from '../../../lab/calls/data-directory'
 import type { Source, Verdict } from '../../../lab/diagnosis/diagnosis'
 import type { DiagnosisContext } from '../context'
@@ -17,8 +18,6 @@ const missingError =
 /** Matches a word with a slash or a dot, a quoted word, and the word that a shell doesn't find. */
 const fileNames =
   /[\w@.-]*[/.][\w@./-]*[\w-]|(?<=['"‘])[\w@-]+(?=['"’])|[\w-]+(?=: (?:command )?not found|: No such)/g
-/** The usual modes that are also valid as decimal numbers. */
-const modeWithoutZero = /^(4[04][04]|50[05])$/
 
 export const crashFor = (
   { spec }: PodContainer,
@@ -99,7 +98,7 @@ function deniedMode(context: DiagnosisContext, { pod, spec }: PodContainer, erro
   const isRun = /exec: |sh: /.test(error) && !/(n't|not) (open|create)/.test(error)
   const [verb, bit, needed] = isRun ? ['run', 0o001, '0555'] : ['read', 0o004, '0444']
   if (mode & bit) return undefined
-  const slip = modeWithoutZero.test(String(mode)) ? `Without a zero, ${mode} is decimal. ` : ''
+  const slip = lacksOctalZero(mode) ? `Without a zero, ${mode} is decimal. ` : ''
   return {
     reason: `its user may not ${verb} ${path}, which has the mode 0${mode.toString(8)}`,
     fix: `${slip}Write ${field.at(-1)}: ${needed}.`,

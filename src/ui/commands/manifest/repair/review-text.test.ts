@@ -166,7 +166,7 @@ describe('a suggested value', () => {
   it.each([
     limits('memory: 1G, cpu: 500m'),
     limits('memory: 1181116006400m'),
-    ...['0644', '420', '256', '493', '511'].map(mode),
+    ...['0644', '420', '256', '493', '504', '511'].map(mode),
     secret('data:\n  word: cGFzc3dvcmQ='),
   ])('leaves %j alone', (text) => expect(review(text)).toEqual([]))
 })

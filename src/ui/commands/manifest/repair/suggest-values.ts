@@ -1,4 +1,5 @@
 // Suggests the nearest value for one that can't be meant, also in a valid document.
+import { lacksOctalZero } from '../../../../api/machinery/file-mode'
 import { parseQuantity } from '../../../../api/machinery/quantity'
 import { encodeBase64 } from '../../../../std/base64'
 import { bytesOf } from '../../../../std/bytes'
@@ -57,12 +58,9 @@ function nearestQuantity({ path, schema }: Field, wrong: string): Nearest {
 
 function nearestMode({ path, schema }: Field, wrong: string): Nearest {
   const isMode = schema?.type === 'integer' && /^(defaultMode|mode)$/.test(String(path.at(-1)))
-  if (!isMode || !lacksOctalZero(wrong)) return undefined
+  if (!isMode || wrong.startsWith('0') || !lacksOctalZero(Number(wrong))) return undefined
   return [`0${wrong}`, 'A file mode without its leading zero is a decimal number.']
 }
-
-/** 420, 448 and 493 are the usual modes in decimal, as the API server prints them. */
-const lacksOctalZero = (text: string) => /^[4-7][04-7][04-7]$/.test(text)
 
 function nearestChoice({ path, schema }: Field, wrong: string): Nearest {
   const choices = schema?.enum ?? []
