@@ -143,6 +143,15 @@ const cases: readonly [name: string, manifest: string, ...notes: string[]][] = [
   ['flag', store('image: redis, args: [--dir, /dump]', '/dump')],
   ['working-dir', store('image: redis, workingDir: /dump', '/dump')],
   ['backups', store('image: "mongo:7"', '/data/db', '/backups')],
+  [
+    'tool',
+    object(
+      'Pod',
+      'NAME',
+      `spec: {restartPolicy: Never, volumes: [{name: d, hostPath: {path: /srv}}],
+       containers: [{name: main, image: redis, command: ["true"], volumeMounts: [{name: d, mountPath: /out}]}]}`,
+    ),
+  ],
   ['eighteen', store('image: "postgres:18"', '/var/lib/postgresql')],
   ['bitnami', store('image: bitnami/postgresql', '/bitnami/postgresql')],
   ['bitnami-moved', store(`image: bitnami/mysql, ${env('MYSQL_DATA_DIR=/disk/data')}`, '/disk')],

@@ -27,7 +27,8 @@ const isPersistent = (volume: Volume) =>
 
 /** Finds a database whose pod has a persistent volume, but whose data directory isn't on one. */
 export function dataRemark(context: DiagnosisContext, pod: Pod): Verdict | undefined {
-  if (!pod.spec.volumes?.some(isPersistent)) return undefined
+  // A pod that ends has a database's image for its tools, as for a backup.
+  if (pod.spec.restartPolicy !== 'Always' || !pod.spec.volumes?.some(isPersistent)) return undefined
   const server = findServer(pod.spec.containers)
   if (!server) return undefined
   const containers = podContainers(pod)
