@@ -4,7 +4,6 @@ import type { LineEdit, ReviewedDocument } from '../../commands/manifest/manifes
 import type { ManifestError, TextRange } from '../../commands/manifest/parse-manifest'
 import { appendHint } from '../run/hints'
 import type { Message } from '../run/message'
-import type { Plan } from '../run/submit'
 import { rangeOfEdit } from '../text/text-editor'
 import { NO_REVIEW, type Review } from './review'
 
@@ -40,7 +39,7 @@ const NOT_ABOUT_FIELDS = /" not found|is forbidden|no matches for kind/
  */
 export async function reviewRefusals(
   client: Client,
-  sources: Plan['sources'],
+  sources: readonly { readonly path?: string; readonly text: string }[],
   errors: readonly Message[],
 ): Promise<readonly Message[]> {
   const reviews = new Map<string | undefined, Review>()
