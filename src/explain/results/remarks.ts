@@ -52,7 +52,7 @@ export function standInText(
       ? `Stand-ins run in place of ${images.size} unknown images.`
       : `A stand-in runs in place of the unknown image ${[...images]}.`
   if (started.every(({ object }) => object?.kind.endsWith('Job'))) return which
-  return `${which} A stand-in counts as working if requests reach it. Your code doesn't run, so Kubarium can't see calls that are only there.`
+  return `${which} A stand-in counts as working if requests reach it. The image's code doesn't run, so Kubarium can't see calls that are only there.`
 }
 
 /** Undefined unless one of the group's workloads has succeeded only because of a guess. */
