@@ -36,7 +36,7 @@ export function describeRepair({ edit, result }: Trial, isCertain: boolean): Wor
   const { change, first, lines } = edit
   const onLine = result.fields.filter(({ line, path }) => line === first && path.length > 0)
   const path = onLine[0]?.path ?? []
-  const name = onLine.map((field) => field.path.at(-1)).find((step) => isName(step!))
+  const name = change.key ?? onLine.map((field) => field.path.at(-1)).find((step) => isName(step!))
   const key = name === undefined ? 'This item' : `\`${name}\``
   const subject = isName(path.at(-1) ?? 0) ? key : 'This item'
   const belongs = `${subject} ${isCertain ? 'belongs' : 'may belong'} ${ownerText(path.slice(0, -1))}.`

@@ -3,9 +3,11 @@ import { findOddSpaces, INVISIBLE, ODD_SPACE } from '../../../../std/odd-spaces'
 import { expandTabs, isInside, isItem, type OutlineLine, outlineOf, TAB_WIDTHS } from '../outline'
 import type { Fault } from './inspect'
 
-export type Change =
+/** `key` is undefined unless the change is to a key inside braces. */
+export type Change = { readonly key?: string | undefined } & (
   | { readonly type: 'move' | 'tabs'; readonly columns: number }
   | { readonly type: keyof typeof LINE_EDITS | 'quotes' | 'unquote' | 'dashes' | 'spaces' }
+)
 
 /** Replaces the lines from the index `first` on. Only `separator` adds a line. */
 export interface Edit {
@@ -93,18 +95,33 @@ function documentEdits(lines: readonly string[]): readonly Edit[] {
 const LITERAL =
   /(?<=^ *- +|: +|[[,] *)(["']?)([\d.]+|true|false|yes|no|on|off)\1(?= *([,\]}]|$)| +#)/gi
 
+/** A key inside braces that has only its colon, or only the space after that. */
+const FLOW_KEY = /(?<=[{,] *)([\w./-]+)(:| )(?=[^\s:,}])/g
+
 function textEdits(line: string, first: number): readonly Edit[] {
-  const edit = (type: Exclude<Change['type'], 'move' | 'tabs'>, text: string): Edit[] =>
-    text === line ? [] : [{ change: { type }, first, lines: [text.replace(/: $/, ':')] }]
+  const edit = (
+    type: Exclude<Change['type'], 'move' | 'tabs'>,
+    text: string,
+    key?: string,
+  ): Edit[] =>
+    text === line ? [] : [{ change: { type, key }, first, lines: [text.replace(/: $/, ':')] }]
   const literals = [...line.matchAll(LITERAL)].flatMap(({ 0: whole, 1: quote, 2: bare, index }) => {
     const [before, after] = [line.slice(0, index), line.slice(index + whole.length)]
     return edit(quote ? 'unquote' : 'quotes', before + (quote ? bare : `"${bare}"`) + after)
   })
+  const flowKeys = [...line.matchAll(FLOW_KEY)].flatMap(({ 0: whole, 1: key, 2: gap, index }) =>
+    edit(
+      gap === ':' ? 'colonSpace' : 'colon',
+      `${line.slice(0, index)}${key}: ${line.slice(index + whole.length)}`,
+      key,
+    ),
+  )
   return [
     ...Object.entries(LINE_EDITS).flatMap(([type, change]) =>
       edit(type as keyof typeof LINE_EDITS, change(line)),
     ),
     ...literals,
+    ...flowKeys,
     ...[new RegExp(`${KEY}: +`), /^ *- +/].flatMap((start) => edit('quotes', quote(line, start))),
   ]
 }

@@ -86,6 +86,12 @@ describe('a repair', () => {
     expect(repaired(job)).toContain('schedule: "*/1 * * * *" # often')
   })
 
+  it.each(['port:80', 'port 80'])('finds %s inside braces', (wrong) => {
+    const right = service.replace('port: 80', '{name: web, port: 80}')
+    expect(offered(right.replace('port: 80', wrong))[0]).toMatch(/^7: `port` needs a/)
+    expect(repaired(right.replace('port: 80', wrong))).toBe(right)
+  })
+
   it('has both meanings, the declared field first', () => {
     const text = deployment.replace('\nspec:', '\n   namespace: shop\nspec:')
     expect(offered(text)).toEqual([
