@@ -159,14 +159,20 @@ export function httpdOf(options: ApacheOptions): Program {
       yield* process.errors.write(startError)
       return 1
     }
+    // PHP's module isn't thread-safe, so its image runs Apache with processes.
+    const [module, started, terminated, finished] = options.php
+      ? ['mpm_prefork', 163, 169, 170]
+      : ['mpm_event', 489, 491, 492]
     yield* process.errors.write(
-      log('mpm_event:notice', `AH00489: ${product} configured -- resuming normal operations`) +
-        log('core:notice', `AH00094: Command line: '${args.join(' ')}'`),
+      log(
+        `${module}:notice`,
+        `AH00${started}: ${product} configured -- resuming normal operations`,
+      ) + log('core:notice', `AH00094: Command line: '${args.join(' ')}'`),
     )
     const logShutdown = (signal: string) => () =>
-      server.printError(log('mpm_event:notice', `AH00${signal}, shutting down`))
-    server.exitOnSignal(['TERM'], 0, 50, logShutdown('491: caught SIGTERM'))
-    server.finishOnSignal(['WINCH'], 0, 50, logShutdown('492: caught SIGWINCH'))
+      server.printError(log(`${module}:notice`, `AH00${signal}, shutting down`))
+    server.exitOnSignal(['TERM'], 0, 50, logShutdown(`${terminated}: caught SIGTERM`))
+    server.finishOnSignal(['WINCH'], 0, 50, logShutdown(`${finished}: caught SIGWINCH`))
     return yield* server.run()
   }
 }

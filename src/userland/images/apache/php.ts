@@ -43,10 +43,15 @@ interface PhpContext {
 
 /**
  * Evaluates a PHP concatenation of string literals, the hostname and the PHP version. Other
- * operands yield an empty string.
+ * operands yield an empty string. With a call of another function, it is a placeholder.
  */
 function evaluateConcatenation(code: string, { hostname, variables, version }: PhpContext): string {
   const parts = code.match(/'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|[^.'"]+/g) ?? []
+  const calls = parts.flatMap((part) =>
+    /^['"]/.test(part) ? [] : (part.match(/\w+(?=\()/g) ?? []),
+  )
+  const unknown = calls.find((name) => !/^(getenv|gethostname|php_uname|phpversion)$/.test(name))
+  if (unknown) return `[the result of ${unknown}]`
   return parts
     .map((part) => {
       const operand = part.trim()
