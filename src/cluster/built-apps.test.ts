@@ -75,6 +75,14 @@ describe('an app that is built from a Dockerfile', () => {
         `kubectl create deploy ${name} --image ${name}:1; kubectl expose deploy ${name} --port 8000`,
       )
     }
+    const site = 'FROM php:8.3-apache\nCOPY app.py index.php\nCOPY a.php /srv/'
+    const pages = { ...files, 'a.php': "<?php echo json_encode(['pod' => gethostname()]);" }
+    const command = { type: 'buildImage', image: 'site:1', dockerfile: site, files: pages } as const
+    const report = c.inject('test.build', () => c.cluster.build(command))
+    c.until('it is built', () => report.done, minutes(20))
+    c.apply(`{apiVersion: v1, kind: Pod, metadata: {name: site}, spec: {
+      volumes: [{name: data, emptyDir: {}}],
+      containers: [{name: a, image: "site:1", volumeMounts: [{name: data, mountPath: /var/www/html}]}]}}`)
     c.advance(minutes(2))
     diagnosis = run('lab diagnose').split('\n')
   })
@@ -92,6 +100,13 @@ describe('an app that is built from a Dockerfile', () => {
     expect(c.request('outside', 'http://flask.default:8000/data')).toMatchObject({
       body: expect.stringContaining('generic server'),
     })
+  })
+
+  it('warns of a volume over the pages until it has one, whose unknown call is a placeholder', () => {
+    expect(linesOf('site')).toContain("Volume data hides the image's /var/www/html/index.php")
+    run('kubectl exec site -- cp /srv/a.php /var/www/html/index.php')
+    expect(run('lab diagnose')).not.toContain('hides')
+    expect(run('kubectl exec site -- curl -s localhost')).toBe('[the result of json_encode]')
   })
 
   it('lets a script that checks its server succeed', () => {

@@ -13,6 +13,7 @@ import {
   type Verdict,
 } from '../../lab/diagnosis/diagnosis'
 import { isSystemNamespace } from '../../lab/spec/system-namespaces'
+import { jsonEqual } from '../../std/json-equal'
 import { DiagnosisContext } from './context'
 import type { Facts } from './facts'
 import { controlPlaneOf } from './machines/control-plane'
@@ -113,7 +114,9 @@ function describeObject(context: DiagnosisContext, object: KubeObject): Omit<Ent
     ...(standIn && { standIn }),
     ...(skippedWork && { skippedWork }),
   }
-  const found = type === 'workload' ? manifestWarnings(context, object) : []
+  const all = type === 'workload' ? manifestWarnings(context, object) : []
+  // A warning adds nothing to a failure that has its field.
+  const found = all.filter(({ source }) => !jsonEqual(source, verdict.source))
   const [first, ...warnings] = verdict.cause ? [unlessApplying(context, verdict), ...found] : found
   return { type, object: name, ...(first ?? verdict), ...(warnings[0] && { warnings }), ...own }
 }

@@ -76,7 +76,7 @@ export const containerCauses = {
   ],
   alwaysPulls: ({ image }: { image: string }) => [
     'image not in registry',
-    `${image} is on the node, but imagePullPolicy Always, the default for :latest, needs it in a registry. Set IfNotPresent.`,
+    `${image} is on the node, but imagePullPolicy Always${/:(?!latest$)[^/]+$/.test(image) ? '' : ', the default for :latest,'} needs it in a registry. Set IfNotPresent.`,
   ],
   /** `outage` is a clause such as `its registry is down`. */
   registry: ({ image, outage }: { image: string; outage: string }) => [
@@ -175,6 +175,33 @@ export const containerCauses = {
     words: ({ workload, secret, key }: { workload: string; secret: string; key: string }) => [
       'Secret not encoded',
       `${workload} gets unreadable bytes from Secret ${secret}, because data.${key} is decoded as base64. Write plain text under stringData.`,
+    ],
+    marksField: true,
+    warns: 'whenTouched',
+  }),
+  /** A remark. */
+  noShell: row({
+    words: ({ operator, program }: { operator: string; program: string }) => [
+      `${operator} needs a shell`,
+      `${program} gets ${operator} as an argument, because a command runs without a shell. Write ["sh", "-c", "…"].`,
+    ],
+    marksField: true,
+    warns: 'whenTouched',
+  }),
+  /** A remark. */
+  trailingNewline: row({
+    words: ({ variable }: { variable: string }) => [
+      'ends in a newline',
+      `The value of ${variable} ends in a newline, which the program gets too. Encode values with echo -n.`,
+    ],
+    marksField: true,
+    warns: 'whenTouched',
+  }),
+  /** A remark. */
+  hiddenPage: row({
+    words: ({ volume, page }: { volume: string; page: string }) => [
+      'hides the pages',
+      `Volume ${volume} hides the image's ${page}, and has no such file. Mount it at another path.`,
     ],
     marksField: true,
     warns: 'whenTouched',

@@ -38,6 +38,16 @@ export const referenceCauses = {
     warns: 'whenTouched',
   }),
   /** A remark. */
+  missingHost: row({
+    words: ({ workload, host }: { workload: string; host: string }) => [
+      'no such Service',
+      `${workload} looks for its database at ${host}, but no Service in its namespace has that name.`,
+    ],
+    marksField: true,
+    warns: 'whenTouched',
+    isMendable: true,
+  }),
+  /** A remark. */
   guessedPort: row({
     words: (ports: { service: string; targetPort: number; containerPort: number }) => [
       `port ${ports.targetPort} or ${ports.containerPort}?`,

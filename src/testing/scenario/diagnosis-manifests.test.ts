@@ -96,6 +96,22 @@ const cases: readonly [name: string, manifest: string, ...notes: string[]][] = [
     deployment(`image: wordpress, ${env('WORDPRESS_DB_HOST=localhost')}`),
     `value: localhost${isLocal}`,
   ],
+  [
+    'blog-name',
+    deployment(`image: wordpress, ${env('WORDPRESS_DB_HOST=nowhere')}`),
+    'value: nowhere: no such Service',
+  ],
+  [
+    'operator',
+    deployment('image: acme/app, command: [migrate, "&&", serve]'),
+    'command:: && needs a shell',
+  ],
+  [
+    'newline',
+    object('Secret', 'NAME', 'data: {DB_PASSWORD: cHcK}') +
+      deployment('image: acme/app, envFrom: [{secretRef: {name: NAME}}]'),
+    'DB_PASSWORD: cHcK: ends in a newline',
+  ],
   ['ip-name', deployment(app('REDIS_IP=redis-db')), 'value: redis-db: no such Service'],
   ['ip-stale', deployment(app('REDIS_IP=10.96.77.77')), 'value: 10.96.77.77: no such Service'],
   ['port', deployment(app('REDIS_HOST=redis', 'REDIS_PORT=6380')), 'value: "6380": no port 6380'],
@@ -108,6 +124,8 @@ const cases: readonly [name: string, manifest: string, ...notes: string[]][] = [
   ['dump-beside', store('image: redis', '/backups', '/db'), `mountPath: /db${isOffVolume}`],
   ['only-backups', store('image: redis', '/backups'), `volumeMounts:${isOffVolume}`],
 
+  ['blog-right', deployment(`image: wordpress, ${env('WORDPRESS_DB_HOST=redis:6379')}`)],
+  ['script', deployment('image: acme/app, command: [run.sh, migrate, "&&", serve]')],
   ['sidecar', deployment(local, proxy)],
   [
     'native',

@@ -41,7 +41,7 @@ export function variableSource(
 }
 
 /** The names of variables that can't hold a binary key. */
-const textVariable = /(^|_)(PASSWORD|PASS|USER|USERNAME|HOST|URL)$/i
+export const textVariable = /(^|_)(PASSWORD|PASS|USER|USERNAME|HOST|URL)$/i
 
 /** Finds a variable or a file whose Secret has plain text under `data` that is valid base64. */
 export function unencodedSecretRemark(

@@ -13,8 +13,11 @@ import { templateOf } from '../../references/pod-template'
 import { podContainers } from '../containers/containers'
 import { callerOf, variableSource } from '../containers/variables'
 import type { DiagnosisContext } from '../context'
+import { brokenCallVerdict } from '../network/calls'
+import { unlessApplying } from '../open-apply'
 import { dataRemark } from '../storage/mounts'
 import { remark } from '../verdict'
+import { standInWarnings } from './stand-in-warnings'
 import { workloadsOf } from './workload-list'
 
 /** The known image that calls its database only for a request. */
@@ -33,10 +36,17 @@ export function manifestWarnings(
   const lists = ['Service', 'ConfigMap', 'Secret'].map((kind) => context.objects.list(kind))
   if (soundCache.get(workload)?.every((list, index) => list === lists[index])) return []
   const pod = nextPodOf(workload)
-  const found = pod ? [...localWarnings(context, pod), dataRemark(context, pod)] : []
+  const found = pod
+    ? [
+        ...localWarnings(context, pod),
+        missingHostWarning(context, pod),
+        ...standInWarnings(context, pod),
+        dataRemark(context, pod),
+      ]
+    : []
   const warnings = found.filter((one) => one !== undefined)
   if (warnings.length === 0) soundCache.set(workload, lists)
-  return warnings.filter((one) => !isRightElsewhere(context, one))
+  return warnings.filter((one) => !isRightElsewhere(context, one) && !mayBeMended(context, one))
 }
 
 /** Returns the pod that a workload would create now. Undefined if it has no template. */
@@ -72,6 +82,17 @@ function localWarnings(context: DiagnosisContext, pod: Pod): readonly Verdict[] 
     ),
   )
 }
+
+/** A stand-in fails on such a host at once, but WordPress only with its first request. */
+function missingHostWarning(context: DiagnosisContext, pod: Pod): Verdict | undefined {
+  const container = podContainers(pod).find(({ spec }) => wordpress.test(spec.image ?? ''))
+  const { cause, source } = (container && brokenCallVerdict(context, container)) ?? {}
+  if (cause?.type !== 'missingObject') return undefined
+  return remark({ type: 'missingHost', workload: pod.metadata.name, host: cause.name }, source)
+}
+
+const mayBeMended = (context: DiagnosisContext, warning: Verdict) =>
+  unlessApplying(context, { ...warning, state: 'stuck' }).state === 'waiting'
 
 /** Whether `localhost` is in a key that is also read by a client that may have a database in its pod. */
 function isRightElsewhere(context: DiagnosisContext, { cause, source }: Verdict): boolean {

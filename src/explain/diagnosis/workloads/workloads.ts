@@ -22,6 +22,7 @@ import { fieldSource, ok, stuck, waiting, worst } from '../verdict'
 import { overloadVerdict } from './overload'
 import { refusalVerdict } from './refusals'
 import { livenessRemark, podNamesRemark, rootPasswordRemark } from './remarks'
+import { hiddenPageRemark } from './stand-in-warnings'
 
 export type WorkloadVerdict = Verdict & { readonly counts: Counts }
 
@@ -294,6 +295,7 @@ function servingVerdict(
     context.once(dropRemarks).get(workload) ??
     unencodedSecretRemark(context, pods[0]) ??
     rootPasswordRemark(context, pods[0]) ??
+    hiddenPageRemark(context, pods[0]) ??
     podNamesRemark(context, pods[0])
   )
 }

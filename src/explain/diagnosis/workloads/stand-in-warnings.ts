@@ -1,0 +1,65 @@
+// Mistakes that a real program would fail on, although its stand-in runs.
+
+import type { Pod } from '../../../api/generated/core-v1'
+import { isWithin } from '../../../lab/calls/data-directory'
+import { isStandIn } from '../../../lab/calls/stand-in-images'
+import type { Verdict } from '../../../lab/diagnosis/diagnosis'
+import { type PodContainer, podContainers } from '../containers/containers'
+import { documentRoots } from '../containers/missing-files'
+import { textVariable, variableSource, variablesIn } from '../containers/variables'
+import type { DiagnosisContext } from '../context'
+import { remark } from '../verdict'
+
+const shellOperator = /^(&&|\|\|?)$/
+/** Matches the programs that hand their arguments to a shell, and scripts, which may. */
+const mayRunShell = /(sh|watch|su|eval|entrypoint|parallel)$/
+
+/** Finds an operator in a command that no shell reads, and a newline at the end of a password. */
+export function standInWarnings(context: DiagnosisContext, pod: Pod): readonly Verdict[] {
+  return podContainers(pod)
+    .filter(({ spec }) => isStandIn(spec))
+    .flatMap((one) => [operatorWarning(context, one), newlineWarning(context, one)])
+    .filter((one) => one !== undefined)
+}
+
+function operatorWarning(context: DiagnosisContext, { pod, spec, path }: PodContainer) {
+  const { command = [], args = [] } = spec
+  const words = [...command, ...args]
+  const index = words.findIndex((word) => shellOperator.test(word))
+  const [program] = command
+  if (!program || index < 0 || words.slice(0, index).some((word) => mayRunShell.test(word)))
+    return undefined
+  const source = context.podSource(pod, [...path, index < command.length ? 'command' : 'args'])
+  return remark({ type: 'noShell', operator: words[index]!, program }, source)
+}
+
+function newlineWarning(context: DiagnosisContext, container: PodContainer) {
+  const variable = variablesIn(context, container).find(
+    ({ key, value, from }) =>
+      from?.kind === 'Secret' && textVariable.test(key) && /^.+\n$/.test(value),
+  )
+  const source = variable && variableSource(context, container, variable)
+  return variable && remark({ type: 'trailingNewline', variable: variable.key }, source)
+}
+
+/** Finds a volume over the start page of the user's own image, which nothing else fills. */
+export function hiddenPageRemark(
+  context: DiagnosisContext,
+  pod: Pod | undefined,
+): Verdict | undefined {
+  const [container, other] = pod ? podContainers(pod) : []
+  if (!pod || !container || other || !isStandIn(container.spec)) return undefined
+  const { name, volumeMounts = [] } = container.spec
+  for (const [index, { name: volume, mountPath }] of volumeMounts.entries()) {
+    const root = documentRoots.find((one) => isWithin(one, mountPath.replace(/\/$/, '')))
+    // A ConfigMap is there to replace the pages, and may have another start page.
+    const isConfig = pod.spec.volumes?.some((one) => one.name === volume && one.configMap)
+    if (!root || isConfig) continue
+    const files = context.machinery?.hiddenFiles(pod, name, root) ?? []
+    const page = files.find(({ path }) => /^index\.\w+$/.test(path.slice(root.length + 1)))
+    const field = [...container.path, 'volumeMounts', index, 'mountPath']
+    if (page)
+      return remark({ type: 'hiddenPage', volume, page: page.path }, context.podSource(pod, field))
+  }
+  return undefined
+}
