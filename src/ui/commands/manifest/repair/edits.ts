@@ -21,6 +21,8 @@ const SHIFTS = [2, -2, 1, -1, 4, -4, 3, -3]
 const NEIGHBORS = 2
 /** A line is tried with up to this many of its siblings, and with all of them. */
 const SIBLINGS_MAX = 4
+/** A longer line is only moved, because the patterns take quadratic time on runs of spaces. */
+const EDITED_LENGTH_MAX = 5000
 
 const KEY = String.raw`^( *(?:- +)*(?:[\w./-]+|"[^"]*"|'[^']*'))`
 
@@ -99,6 +101,7 @@ const LITERAL =
 const FLOW_KEY = /(?<=[{,] *)([\w./-]+)(:| )(?=[^\s:,}])/g
 
 function textEdits(line: string, first: number): readonly Edit[] {
+  if (line.length > EDITED_LENGTH_MAX) return []
   const edit = (
     type: Exclude<Change['type'], 'move' | 'tabs'>,
     text: string,

@@ -14,6 +14,8 @@ const TRY_CHARACTERS = 300
 /** A fault that no edit removes, such as a misspelled field, doesn't hide the next ones. */
 const FAULTS_MAX = 3
 const MEANINGS_MAX = 2
+/** Once an edit makes the document valid, the search for a better one spends at most this. */
+const ALTERNATIVE_CHARACTERS_MAX = 200_000
 
 export interface Trial {
   readonly edit: Edit
@@ -69,13 +71,16 @@ function tryEdits(search: Search, fault: Fault): readonly Trial[] {
     .filter(({ edit, disorder }) => disorder <= disorderMax || edit.change.type !== 'move')
     .sort((a, b) => a.disorder - b.disorder || a.edit.lines.length - b.edit.lines.length)
   const trials: Trial[] = []
-  let validDisorder = Number.POSITIVE_INFINITY
+  let [validDisorder, reserve] = [Number.POSITIVE_INFINITY, 0]
   for (const { edit, disorder } of candidates) {
-    if (disorder > validDisorder || budget.characters <= 0) break
+    if (disorder > validDisorder || budget.characters <= reserve) break
     budget.characters -= cost
     const result = tryEdit(search, edit, fault)
     if (!result) continue
-    if (result.faults.length === 0) validDisorder = disorder
+    if (result.faults.length === 0) {
+      validDisorder = disorder
+      reserve ||= Math.max(0, budget.characters - ALTERNATIVE_CHARACTERS_MAX)
+    }
     const syntax = result.faults.find(({ type }) => type === 'syntax')
     const rank = [
       syntax ? Number.MAX_SAFE_INTEGER - syntax.line : result.faults.length,

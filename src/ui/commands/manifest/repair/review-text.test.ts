@@ -139,6 +139,10 @@ describe('a repair', () => {
     expect(states).toEqual([[[false, false]], [[false, true]], [[true, true]]])
   })
 
+  it("doesn't edit within a very long line", () => {
+    expect(offered(deployment.replace('"80"', `a: b${' '.repeat(10_000)}c`))).toEqual([])
+  })
+
   it('is given up at the limit on tries', () => {
     const padding = `# ${'x'.repeat(1_100_000)}\n`
     const text = padding + deployment.replace('image: ', 'image:')

@@ -19,12 +19,14 @@ export function textReviewer(schema: SchemaData): (text: string) => readonly Rev
   /** The findings by their document's text. It holds the documents of the latest text. */
   let findingsCache = new Map<string, Findings>()
   return (text) => {
-    const { textLengthMax, depthMax } = defaultLimits
+    const { textLengthMax, depthMax, documentsMax } = defaultLimits
     if (text.length > textLengthMax || looksTooDeep(text, depthMax)) return []
     const budget = { characters: TRIED_CHARACTERS_MAX }
     const known = findingsCache
     findingsCache = new Map()
-    return splitDocuments(text).flatMap(({ start, lines }): ReviewedDocument[] => {
+    const documents = splitDocuments(text)
+    if (documents.length > documentsMax) return []
+    return documents.flatMap(({ start, lines }): ReviewedDocument[] => {
       const key = lines.join('\n')
       const hasAllTries = budget.characters === TRIED_CHARACTERS_MAX
       const findings = known.get(key) ?? reviewDocument(lines, schema, budget)
