@@ -74,12 +74,14 @@ export function lineNotes(
       objectId({ kind, name: metadata.name, namespace: metadata.namespace ?? '' }),
     )
     const entry = entryFor(diagnosis, draft.object)
+    const marks = (own ?? []).map((cause) => causeNote(cause, noted))
+    // A Service's selector may be right, although another of its lines isn't.
+    const state = entry && (entry.counts || !own?.some(isAlarm)) && stateNote(entry, noted)
     const found = [
       ...effects.map(effectNote),
-      ...(own ?? []).map((cause) => causeNote(cause, noted)),
+      ...marks,
       ...(live && draft.manifest && !entry?.counts?.lost ? driftNotes(draft.manifest, live) : []),
-      // A Service's selector may be right, although another of its lines isn't.
-      ...(entry && (entry.counts || !own?.some(isAlarm)) ? [stateNote(entry, noted)] : []),
+      ...(state && !marks.some(({ text }) => text === state.text) ? [state] : []),
     ]
     return draft.lines
       ? found.map(({ path, ...note }) => ({ ...note, line: lineOf(draft, path)! }))
