@@ -92,8 +92,10 @@ function defectOf(document: string): string | undefined {
     return isTemplate ? undefined : `has a syntax error (${parsed.error})`
   }
   const [first] = [parsed.value].flat()
-  if (!resembles(isPlainObject(first) ? `${Object.keys(first).join(':')}:` : String(first)))
-    return undefined
+  // Like kubectl's, the parser stops at a line that is indented less than the first.
+  const outerLines = document.match(/^ ?\w+\s*:/gm) ?? []
+  const keys = isPlainObject(first) ? `${Object.keys(first).join(':')}:` : String(first)
+  if (!resembles([keys, ...outerLines].join(' '))) return undefined
   if (first !== parsed.value) return 'is a list. Separate its objects with ---'
   return 'lacks "kind" or "apiVersion". Check their spelling and indentation'
 }

@@ -69,7 +69,7 @@ it.each([
   ['db/a.yaml', 'lacks "kind"', config.replace('kind', 'Kind')],
   ['db/a.yaml', 'syntax error', config.replace('kind', ' kind')],
   ['db/a.yaml', 'syntax error', config.replace('kind:', 'kind')],
-  ['db/a.yaml', 'syntax error', ` ${config}`],
+  ['db/a.yaml', 'lacks "kind"', ` ${config}`],
   ['a.json', 'syntax error', '{"apiVersion": "v1", "kind": "Pod"'],
   ['a.json', 'is a list', '[{"apiVersion": "v1", "kind": "Pod"}]'],
   ['a.yaml', "isn't text", `${config}\0`],
