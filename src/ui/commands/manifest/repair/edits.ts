@@ -25,11 +25,15 @@ const SIBLINGS_MAX = 4
 const EDITED_LENGTH_MAX = 5000
 
 const KEY = String.raw`^( *(?:- +)*(?:[\w./-]+|"[^"]*"|'[^']*'))`
+const KEY_WITHOUT_COLON = new RegExp(`${KEY}(?: *[=;] *| +(?!:)|$)`)
+const KEY_WITHOUT_SPACE = new RegExp(`${KEY}:(?=\\S)`)
+const KEY_AND_COLON = new RegExp(`${KEY}: +`)
+const ODD_SPACES = new RegExp(ODD_SPACE, 'g')
 
 /** Each changes one line, or returns it as it is. */
 const LINE_EDITS = {
-  colon: (line: string) => line.replace(new RegExp(`${KEY}(?: *[=;] *| +(?!:)|$)`), '$1: '),
-  colonSpace: (line: string) => line.replace(new RegExp(`${KEY}:(?=\\S)`), '$1: '),
+  colon: (line: string) => line.replace(KEY_WITHOUT_COLON, '$1: '),
+  colonSpace: (line: string) => line.replace(KEY_WITHOUT_SPACE, '$1: '),
   dashSpace: (line: string) => line.replace(/^( *)-(?=\S)/, '$1- '),
   dash: (line: string) => line.replace(/^( *) {2}(?!- )(?=\S)/, '$1- '),
   noDash: (line: string) => line.replace(/^( *)- /, '$1  '),
@@ -78,7 +82,7 @@ function documentEdits(lines: readonly string[]): readonly Edit[] {
   const plainSpace = (odd: string) => (INVISIBLE.test(odd) ? '' : ' ')
   const oddLines = new Set(findOddSpaces(text).map(({ line }) => line - 1))
   const spaced = lines.map((line, index) =>
-    oddLines.has(index) ? line.replace(new RegExp(ODD_SPACE, 'g'), plainSpace) : line,
+    oddLines.has(index) ? line.replace(ODD_SPACES, plainSpace) : line,
   )
   const variants: readonly (readonly [Change, string])[] = [
     ...TAB_WIDTHS.map((columns) => [{ type: 'tabs', columns }, expandTabs(text, columns)] as const),
@@ -125,7 +129,7 @@ function textEdits(line: string, first: number): readonly Edit[] {
     ),
     ...literals,
     ...flowKeys,
-    ...[new RegExp(`${KEY}: +`), /^ *- +/].flatMap((start) => edit('quotes', quote(line, start))),
+    ...[KEY_AND_COLON, /^ *- +/].flatMap((start) => edit('quotes', quote(line, start))),
   ]
 }
 
