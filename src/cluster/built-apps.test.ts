@@ -75,7 +75,7 @@ describe('an app that is built from a Dockerfile', () => {
         `kubectl create deploy ${name} --image ${name}:1; kubectl expose deploy ${name} --port 8000`,
       )
     }
-    const site = 'FROM php:8.3-apache\nCOPY app.py index.php\nCOPY a.php /srv/'
+    const site = 'FROM php:8.3-apache\nCOPY app.py index.php\nCOPY app.py api.php\nCOPY a.php /srv/'
     const pages = { ...files, 'a.php': "<?php echo json_encode(['pod' => gethostname()]);" }
     const command = { type: 'buildImage', image: 'site:1', dockerfile: site, files: pages } as const
     const report = c.inject('test.build', () => c.cluster.build(command))
@@ -105,6 +105,8 @@ describe('an app that is built from a Dockerfile', () => {
   it('warns of a volume over the pages until it has one, whose unknown call is a placeholder', () => {
     expect(linesOf('site')).toContain("Volume data hides the image's /var/www/html/index.php")
     run('kubectl exec site -- cp /srv/a.php /var/www/html/index.php')
+    expect(run('lab diagnose')).toContain("hides the image's /var/www/html/api.php")
+    run('kubectl exec site -- cp /srv/a.php /var/www/html/api.php')
     expect(run('lab diagnose')).not.toContain('hides')
     expect(run('kubectl exec site -- curl -s localhost')).toBe('[the result of json_encode]')
   })

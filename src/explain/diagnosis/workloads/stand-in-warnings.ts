@@ -42,7 +42,7 @@ function newlineWarning(context: DiagnosisContext, container: PodContainer) {
   return variable && remark({ type: 'trailingNewline', variable: variable.key }, source)
 }
 
-/** Finds a volume over the start page of the user's own image, which nothing else fills. */
+/** Finds a volume over the start page or a PHP script of the user's own image, which nothing else fills. */
 export function hiddenPageRemark(
   context: DiagnosisContext,
   pod: Pod | undefined,
@@ -56,7 +56,9 @@ export function hiddenPageRemark(
     const isConfig = pod.spec.volumes?.some((one) => one.name === volume && one.configMap)
     if (!root || isConfig) continue
     const files = context.machinery?.hiddenFiles(pod, name, root) ?? []
-    const page = files.find(({ path }) => /^index\.\w+$/.test(path.slice(root.length + 1)))
+    const having = (name: RegExp) =>
+      files.find(({ path }) => name.test(path.slice(root.length + 1)))
+    const page = having(/^index\.\w+$/) ?? having(/^[^/]+\.php$/)
     const field = [...container.path, 'volumeMounts', index, 'mountPath']
     if (page)
       return remark({ type: 'hiddenPage', volume, page: page.path }, context.podSource(pod, field))
