@@ -6,8 +6,8 @@ import { type Bytes, textOf } from './bytes'
 export const isText = (bytes: Bytes): boolean => !/\ufffd|[^\P{Cc}\t\n\r]/u.test(textOf(bytes))
 
 /**
- * Whether a value that should be base64 is plain text: it is invalid, or it is valid only by chance,
- * as `password` is. A binary key isn't, because its base64 mixes both cases at random.
+ * Whether a value that should be base64 is plain text. That includes words that happen to be valid
+ * base64, such as `password`. It excludes binary keys, whose base64 mixes upper and lower case.
  */
 export function isUnencodedText(value: string): boolean {
   if (invalidBase64Offset(value) >= 0) return true

@@ -5,7 +5,7 @@ import { resolvePlainScalar } from '../yaml-scalars'
 import { YamlError } from './cursor'
 import { Scanner, type TokenType } from './scanner'
 
-/** For each place of a node, the tokens that show that the node is left out, and so null. */
+/** For each position of a node, the tokens that show that the node is left out, and so null. */
 const followers = {
   document: ['%', '---', '...', 'end'],
   map: ['?', ':', 'dedent'],
@@ -14,7 +14,7 @@ const followers = {
   flowPair: [',', ']', '}'],
   flowItem: [],
 } satisfies Record<string, TokenType[]>
-type Place = keyof typeof followers
+type Position = keyof typeof followers
 
 const TOO_DEEP = `exceeded max depth of ${DEPTH_MAX}`
 const BAD_MERGE = 'yaml: map merge requires map or sequence of maps as the value'
@@ -52,9 +52,9 @@ class YamlDocument {
     tokens.peek()
   }
 
-  #node(place: Place, depth: number): unknown {
+  #node(position: Position, depth: number): unknown {
     const tokens = this.#tokens
-    if (followers[place].some((type) => type === tokens.peek().type)) return null
+    if (followers[position].some((type) => type === tokens.peek().type)) return null
     const alias = tokens.accept('*')
     if (alias) return this.#resolveAlias(alias.text, depth)
     const nodesBefore = this.#writtenNodes++ + this.#aliasedNodes
@@ -62,7 +62,7 @@ class YamlDocument {
     const tag = tokens.accept('!')
     anchor ??= tokens.accept('&')
     if (anchor) this.#anchors.set(anchor.text, undefined)
-    let value: unknown = this.#collection(place, depth + 1)
+    let value: unknown = this.#collection(position, depth + 1)
     if (value === undefined) {
       const scalar = tokens.accept('plain') ?? tokens.accept('string')
       if (!scalar && !anchor && !tag) tokens.expect('plain', 'node content')
@@ -75,10 +75,10 @@ class YamlDocument {
   }
 
   /** Undefined if no collection starts at the next token. */
-  #collection(place: Place, depth: number): object | undefined {
+  #collection(position: Position, depth: number): object | undefined {
     const tokens = this.#tokens
     const { type } = tokens.peek()
-    const isUnindentedList = type === '-' && place === 'map'
+    const isUnindentedList = type === '-' && position === 'map'
     if (!isUnindentedList && !['list', 'map', '[', '{'].includes(type)) return undefined
     if (depth > DEPTH_MAX) throw new YamlError(TOO_DEEP)
     const list: unknown[] = []
@@ -104,12 +104,12 @@ class YamlDocument {
     return type === 'map' || type === '{' ? Object.fromEntries(map) : list
   }
 
-  #addPair(map: Map<string, unknown>, place: Place, depth: number): Map<string, unknown> {
+  #addPair(map: Map<string, unknown>, position: Position, depth: number): Map<string, unknown> {
     const first = this.#tokens.peek()
-    const key = this.#node(place, depth)
-    const colon = place === 'flowItem' ? undefined : this.#tokens.accept(':')
+    const key = this.#node(position, depth)
+    const colon = position === 'flowItem' ? undefined : this.#tokens.accept(':')
     const next = this.#tokens.peek()
-    const value = colon ? this.#node(place, depth) : null
+    const value = colon ? this.#node(position, depth) : null
     if (first.type === 'plain' && key === '<<') {
       for (const source of [value].flat().reverse()) {
         if (!isPlainObject(source)) this.conversionError ??= BAD_MERGE

@@ -64,7 +64,8 @@ interface Walk {
   columnAt(offset: number): number
 }
 
-type Place = Pick<Field, 'path' | 'line' | 'isDeclared' | 'schema'>
+/** What is known of a field before its value is read. */
+type FieldSlot = Pick<Field, 'path' | 'line' | 'isDeclared' | 'schema'>
 
 export function inspect(text: string, schema: SchemaData): Inspection {
   const lines = new LineCounter()
@@ -112,16 +113,16 @@ function objectSchema(schema: SchemaData, node: unknown): SchemaNode {
 /** The schema declares these as objects, although they hold other values too. */
 const UNTYPED = /\.(JSON|JSONSchemaPropsOr\w+|RawExtension|FieldsV1)$/
 
-function visit(walk: Walk, node: unknown, place: Place): void {
-  const { path, line } = place
+function visit(walk: Walk, node: unknown, slot: FieldSlot): void {
+  const { path, line } = slot
   const isListed = path.length === 2 && path[0] === 'items' && hasType(node)
-  const reference = isListed ? objectSchema(walk.schema, node) : place.schema
+  const reference = isListed ? objectSchema(walk.schema, node) : slot.schema
   const schema = UNTYPED.test(reference?.$ref ?? '')
     ? undefined
     : resolveNode(walk.schema, reference)
   const scalar = isScalar(node) ? (node as Scalar.Parsed) : undefined
   const lastLine = scalar ? Math.max(line, walk.lineAt(scalar.range[1] - 1)) : line
-  walk.fields.push({ ...place, scalar, column: walk.columnAt(scalar?.range[0] ?? 0), lastLine })
+  walk.fields.push({ ...slot, scalar, column: walk.columnAt(scalar?.range[0] ?? 0), lastLine })
   if (isNode(node) && node.anchor) walk.anchors.add(node.anchor)
   const report = (type: Fault['type']) => walk.faults.push({ type, line })
   if (isAlias(node)) {
@@ -129,7 +130,7 @@ function visit(walk: Walk, node: unknown, place: Place): void {
     return
   }
   if (!node || scalar?.value === null) {
-    if (isRequiredMetadata(path) || (place.isDeclared && schema?.required)) report('missing')
+    if (isRequiredMetadata(path) || (slot.isDeclared && schema?.required)) report('missing')
     return
   }
   const shape = isMap(node) ? 'object' : isSeq(node) ? 'array' : 'scalar'
@@ -137,11 +138,11 @@ function visit(walk: Walk, node: unknown, place: Place): void {
   const fitting = schema?.type && shape === wanted ? schema : undefined
   if (schema?.type && !fitting) report('structure')
   if (scalar && fitting && !isFittingScalar(scalar.value, fitting, reference)) report('value')
-  if (isMap(node)) visitMap(walk, node, { ...place, schema: fitting })
+  if (isMap(node)) visitMap(walk, node, { ...slot, schema: fitting })
   if (!isSeq(node)) return
   for (const [index, item] of node.items.entries()) {
     const start = walk.lineAt(isNode(item) ? (item.range?.[0] ?? 0) : 0)
-    const own = { path: [...path, index], line: start, isDeclared: place.isDeclared }
+    const own = { path: [...path, index], line: start, isDeclared: slot.isDeclared }
     visit(walk, item, { ...own, schema: fitting?.items })
   }
 }
@@ -158,14 +159,14 @@ function isFittingScalar(value: unknown, { type, format }: SchemaNode, reference
 const isRequiredMetadata = (path: FieldPath) => path.length === 1 && path[0] === 'metadata'
 
 /** The API server requires some fields that its schema doesn't. */
-function requiredIn(map: YAMLMap, { path, schema }: Place): readonly string[] {
+function requiredIn(map: YAMLMap, { path, schema }: FieldSlot): readonly string[] {
   if (isRequiredMetadata(path)) return map.has('generateName') ? [] : ['name']
   const isContainer = typeof path.at(-1) === 'number' && schema?.properties?.imagePullPolicy
   return [...(schema?.required ?? []), ...(isContainer ? ['image'] : [])]
 }
 
-function visitMap(walk: Walk, map: YAMLMap, place: Place): void {
-  const { properties, additionalProperties } = place.schema ?? {}
+function visitMap(walk: Walk, map: YAMLMap, slot: FieldSlot): void {
+  const { properties, additionalProperties } = slot.schema ?? {}
   const names = map.items.map(({ key }) => (isScalar(key) ? (key.source ?? '') : undefined))
   const seen = new Set<string | undefined>()
   for (const [index, { key, value }] of map.items.entries()) {
@@ -174,7 +175,7 @@ function visitMap(walk: Walk, map: YAMLMap, place: Place): void {
     const declared = fieldOf(properties, name ?? '') as SchemaNode | undefined
     const isUnknown = properties && !declared && !additionalProperties
     // No key in Kubernetes has a space, but `- a b: c` and `-name: a` are maps for YAML.
-    const isMalformed = !name || (place.schema && /\s|^-/.test(name))
+    const isMalformed = !name || (slot.schema && /\s|^-/.test(name))
     if (name !== '<<' && (isUnknown || isMalformed)) {
       const absent = Object.keys(properties ?? {}).filter((one) => !map.has(one))
       const isMisspelled = !isMalformed && isUnknown && closestWord(name, absent)
@@ -184,11 +185,11 @@ function visitMap(walk: Walk, map: YAMLMap, place: Place): void {
     seen.add(name)
     const other = typeof additionalProperties === 'object' ? additionalProperties : undefined
     const schema = name === '<<' ? undefined : (declared ?? other)
-    const path = [...place.path, name ?? '']
+    const path = [...slot.path, name ?? '']
     visit(walk, value, { path, line, isDeclared: declared !== undefined, schema })
   }
-  if (!place.schema || seen.has('<<')) return
+  if (!slot.schema || seen.has('<<')) return
   const line = walk.lineAt(map.range?.[0] ?? 0)
-  for (const name of requiredIn(map, place))
+  for (const name of requiredIn(map, slot))
     if (!seen.has(name)) walk.faults.push({ type: 'missing', line })
 }

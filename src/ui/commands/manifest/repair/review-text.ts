@@ -33,14 +33,14 @@ export function textReviewer(schema: SchemaData): (text: string) => readonly Rev
       if (known.has(key) || hasAllTries || budget.characters > 0) findingsCache.set(key, findings)
       const { isBroken, repairs, suggestions } = findings
       if (!isBroken && repairs.length + suggestions.length === 0) return []
-      const place = (edit: LineEdit) => ({ ...edit, line: start + edit.line + 1 })
+      const inText = (edit: LineEdit) => ({ ...edit, line: start + edit.line + 1 })
       const span = { first: start + 1, last: start + lines.length }
       return [
         {
           ...findings,
           lines: span,
-          repairs: repairs.map(place),
-          suggestions: suggestions.map(place),
+          repairs: repairs.map(inText),
+          suggestions: suggestions.map(inText),
         },
       ]
     })
