@@ -192,7 +192,7 @@ export const containerCauses = {
   trailingNewline: row({
     words: ({ variable }: { variable: string }) => [
       'ends in a newline',
-      `The value of ${variable} ends in a newline, which the program gets too. Encode values with echo -n.`,
+      `The value of ${variable} ends in a newline, which the program gets too. Encode it without the newline, or write it under stringData.`,
     ],
     marksField: true,
     warns: 'whenTouched',
