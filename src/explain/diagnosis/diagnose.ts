@@ -20,8 +20,9 @@ import { controlPlaneOf } from './machines/control-plane'
 import { machineVerdict } from './machines/machines'
 import { withoutUnsafeDeadline } from './machines/slow-machines'
 import { dnsService } from './network/calls'
+import { addressVerdict } from './network/external-addresses'
 import { portForwardVerdict } from './network/port-forwards'
-import { routeVerdict } from './network/routes'
+import { controllerRemark, routeVerdict } from './network/routes'
 import { dnsVerdict, serviceVerdict } from './network/services'
 import { unlessApplying } from './open-apply'
 import { claimVerdict } from './storage/claims'
@@ -114,9 +115,25 @@ function describeObject(context: DiagnosisContext, object: KubeObject): Omit<Ent
     ...(standIn && { standIn }),
     ...(skippedWork && { skippedWork }),
   }
-  const all = type === 'workload' ? manifestWarnings(context, object) : []
-  // A warning adds nothing to a failure that has its field.
-  const found = all.filter(({ source }) => !jsonEqual(source, verdict.source))
+  const found =
+    type === 'workload'
+      ? // A warning adds nothing to a failure that has its field.
+        manifestWarnings(context, object).filter(({ source }) => !jsonEqual(source, verdict.source))
+      : hiddenAddressRemarks(context, object, verdict)
   const [first, ...warnings] = verdict.cause ? [unlessApplying(context, verdict), ...found] : found
   return { type, object: name, ...(first ?? verdict), ...(warnings[0] && { warnings }), ...own }
+}
+
+/** Returns the remark that a route or a Service has no address, if its verdict is another remark. */
+function hiddenAddressRemarks(
+  context: DiagnosisContext,
+  object: KubeObject,
+  { state, cause }: Verdict,
+): readonly Verdict[] {
+  if (state !== 'ok' || !cause) return []
+  const found =
+    object.kind === 'Service'
+      ? addressVerdict(context, object as Service)
+      : entryTypes[object.kind ?? ''] === 'route' && controllerRemark(context, object)
+  return found && found.state === 'ok' && found.cause?.type !== cause.type ? [found] : []
 }

@@ -119,7 +119,7 @@ export interface Entry extends Verdict {
   readonly object?: StepObject | undefined
   /** Undefined unless the entry is a workload's. */
   readonly counts?: Counts | undefined
-  /** The mistakes in a workload's manifest other than `cause`. Undefined if there are none. */
+  /** Beside `cause`: the mistakes in a workload's manifest, or a missing address. Undefined if none. */
   readonly warnings?: readonly Verdict[]
   /** The image for which a workload runs a stand-in. Undefined if its programs are known. */
   readonly standIn?: string

@@ -49,6 +49,12 @@ describe('a course that installs no controller and starts no tunnel', () => {
       ingress('bypassed'),
       'minikube ssh curl $(kubectl get svc web -o jsonpath={.spec.clusterIP})',
     ],
+    'ingress-with-remark': ['look-at-it', ingress('star').replace('/=', '/a*b=')],
+    'scaled-to-zero': [
+      'look-at-it',
+      `${deploy('idle')} --replicas 0`,
+      'kubectl expose deploy idle --port 80 --type LoadBalancer',
+    ],
     'minikube-service': ['works', expose('opened'), 'minikube service opened'],
     'minikube-url': ['works', expose('printed'), 'minikube service printed --url'],
     'node-port': ['works', expose('called'), curlNodePort('called')],
@@ -87,6 +93,8 @@ describe('a course that installs no controller and starts no tunnel', () => {
   it.each([
     ['ingress', /^ingress.md:3: Ingress shop .* no ingress controller.*addons enable ingress/],
     ['pending', /^pending.md:2: Service pending has no external address.*minikube tunnel/],
+    ['ingress-with-remark', /^ingress-with-remark.md:2: Ingress star .* no ingress controller/],
+    ['scaled-to-zero', /^scaled-to-zero.md:3: Service idle has no external address/],
     ['reached-before', /^reached-before.md:4: Service changed has no external address/],
   ])('names the line that made the object on %s', (name, reason) => {
     expect(pageOf(report, name)?.reason).toMatch(reason)

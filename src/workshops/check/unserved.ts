@@ -71,8 +71,11 @@ export class UnservedObjects {
       const candidate = this.#existing.get(entry.id)
       if (!candidate) continue
       const balancer = settled.balancers.get(entry)
-      if (entry.cause?.type === 'notInstalled' || entry.cause?.type === 'noAddress')
-        candidate.remark ??= namedText(entry, settled.time, settled.diagnosis)
+      const lack = [entry, ...(entry.warnings ?? [])].find(
+        ({ cause }) => cause?.type === 'notInstalled' || cause?.type === 'noAddress',
+      )
+      if (lack)
+        candidate.remark ??= namedText({ ...entry, ...lack }, settled.time, settled.diagnosis)
       else if (balancer ? balancer.status?.loadBalancer?.ingress?.length : entry.state === 'ok')
         candidate.isServed = true
     }

@@ -26,24 +26,35 @@ export function routeVerdict(context: DiagnosisContext, route: KubeObject): Verd
   const services = references.flatMap(
     (one) => (one.type === 'Service' && targetOf(context, route, one)) || [],
   )
-  const classKind = isIngress ? 'IngressClass' : 'GatewayClass'
-  const hasController = !context.isListed(classKind) || context.objects.list(classKind).length > 0
+  const noController = controllerRemark(context, route)
   const own = isIngress
     ? classVerdict(context, route as Ingress)
     : parentVerdict(route as HTTPRoute)
   const verdict = worst([
     ...broken.map(({ cause, path }) => stuck(cause, fieldSource(route, path))),
-    hasController && own,
+    !noController && own,
     ...services.map((service) => context.inheritFrom(service)),
   ])
-  const what = isIngress ? 'ingress controller' : 'Gateway controller'
-  const hasAddOn = isIngress && context.machinery?.installer === 'minikube'
-  const command = hasAddOn ? 'minikube addons enable ingress' : undefined
   return (
     verdict ??
     (isIngress ? ingressRemark(context, route as Ingress) : httpRouteRemark(route as HTTPRoute)) ??
-    (hasController ? ok : remark({ type: 'notInstalled', what, command }))
+    noController ??
+    ok
   )
+}
+
+/** Undefined if the cluster may have a controller for this kind of route. */
+export function controllerRemark(
+  context: DiagnosisContext,
+  route: KubeObject,
+): Verdict | undefined {
+  const isIngress = route.kind === 'Ingress'
+  const classKind = isIngress ? 'IngressClass' : 'GatewayClass'
+  if (!context.isListed(classKind) || context.objects.list(classKind).length > 0) return undefined
+  const what = isIngress ? 'ingress controller' : 'Gateway controller'
+  const hasAddOn = isIngress && context.machinery?.installer === 'minikube'
+  const command = hasAddOn ? 'minikube addons enable ingress' : undefined
+  return remark({ type: 'notInstalled', what, command })
 }
 
 function classVerdict(context: DiagnosisContext, ingress: Ingress): Verdict | undefined {
