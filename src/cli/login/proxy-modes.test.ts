@@ -97,6 +97,8 @@ it('IPVS mode creates virtual servers and binds their addresses to the machine',
   expect(table).toContain(`TCP  ${web}:80 rr\n${servers.join('')}`)
   expect(runOnWorker('ipvsadm -lnc').match(/TIME_WAIT/g)).toHaveLength(4)
   expect(runOnWorker(`ipvsadm -Ln --stats | grep ${web}`)).toMatch(/:80 +4 +8 +8 +0 +\d+\n$/)
+  const wrongPort = lab.request('worker-1', `http://${web}:81`)
+  expect(wrongPort.hops?.at(-1)).toMatchObject({ fault: 'no port', ports: ['80'] })
   expect(runOnWorker('ip addr show kube-ipvs0')).toContain(
     `    inet ${web}/32 scope global kube-ipvs0\n`,
   )

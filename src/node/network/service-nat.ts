@@ -154,7 +154,7 @@ export class ServiceNat {
     // In IPVS mode, Service IPs are bound to the machine's `kube-ipvs0` interface.
     const isOwn = ipvsRules(this.#kernel)?.has(ip) === true
     if (isOwn || (proxy.mode === 'nftables' && rules.has(ip, 'clusterIP'))) {
-      trace?.add({ type: 'server', machine, port, fault: 'refused' })
+      trace?.add(this.missingPortHop(packet) ?? { type: 'server', machine, port, fault: 'refused' })
       return isOwn || port !== echoPort ? 'refused' : 'dropped'
     }
     return 'unmatched'
