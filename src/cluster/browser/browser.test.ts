@@ -141,7 +141,7 @@ it("names the host that a server couldn't resolve, and not its own", () => {
   const calling = scenario({ masters: 1, workers: 1, calls: true })
   const user = userOf(calling)
   calling.boot()
-  user.run('kubectl run blog --image=wordpress:6.8 -l app=blog')
+  user.run('kubectl run blog --image=wordpress:6.8 -l app=blog --env=WORDPRESS_DB_USER=me')
   user.run('kubectl create service nodeport blog --tcp=80 --node-port=30080')
   calling.settle()
   expect(user.open(site)).toMatchObject({ status: 500, cause: expect.stringContaining('mysql') })

@@ -46,6 +46,15 @@ export const referenceCauses = {
     marksField: true,
     warns: 'whenTouched',
   }),
+  /** A remark. */
+  unsetDatabase: row({
+    words: ({ workload }: { workload: string }) => [
+      'no database',
+      `${workload} needs a database, but has no variable WORDPRESS_DB_HOST that names one.`,
+    ],
+    marksField: true,
+    warns: 'whenTouched',
+  }),
   /** A remark. `variable` is undefined for a known program's database. */
   missingHost: row({
     words: ({

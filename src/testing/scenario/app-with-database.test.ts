@@ -134,8 +134,16 @@ describe.each(databases)('$name', ({ name, container, folder, write, read }) => 
 })
 
 describe('WordPress', () => {
-  it('needs a database', () => {
+  it('shows its setup page without variables', () => {
     apply(deployment('blog', 'image: "wordpress:6.8"') + service('blog', 80))
+    const page = run('kubectl exec deploy/blog -- curl -sLi localhost')
+    expect(page).toContain('Location: http://localhost/wp-admin/setup-config.php')
+    expect(page).toContain('Setup Configuration File')
+    expect(diagnosis('blog')).toMatch(/needs a database, but has no variable/)
+  })
+
+  it('calls its default host once it has any variable', () => {
+    apply(deployment('blog', 'image: "wordpress:6.8", env: [{name: WORDPRESS_DEBUG, value: "1"}]'))
     // The image's default host is `mysql`.
     run('kubectl delete service mysql; sleep 60')
     expect(visit('blog').body).toContain('Error establishing a database connection')

@@ -102,6 +102,7 @@ const cases: readonly [name: string, manifest: string, ...notes: string[]][] = [
     deployment(`image: wordpress, ${env('WORDPRESS_DB_HOST=nowhere')}`),
     'value: nowhere: no such Service',
   ],
+  ['blog-unset', deployment('image: wordpress'), 'image: wordpress: no database'],
   [
     'operator',
     deployment('image: acme/app, command: [migrate, "&&", serve]'),

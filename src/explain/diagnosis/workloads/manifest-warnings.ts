@@ -24,6 +24,7 @@ import { workloadsOf } from './workload-list'
 
 /** The known image that calls its database only for a request. */
 const wordpress = /(^|\/)wordpress($|[:@])/
+const officialWordpress = /^(docker\.io\/)?(library\/)?wordpress($|[:@])(?!cli)/
 
 /**
  * The lists of objects with which each workload had no warning. A search takes about a millisecond.
@@ -42,6 +43,7 @@ export function manifestWarnings(
     ? [
         ...localWarnings(context, pod),
         missingHostWarning(context, pod),
+        unsetHostWarning(context, pod),
         ...optionalHostWarnings(context, pod),
         ...standInWarnings(context, pod),
         dataRemark(context, pod),
@@ -92,6 +94,20 @@ function missingHostWarning(context: DiagnosisContext, pod: Pod): Verdict | unde
   const { cause, source } = (container && brokenCallVerdict(context, container)) ?? {}
   if (cause?.type !== 'missingObject') return undefined
   return remark({ type: 'missingHost', workload: pod.metadata.name, host: cause.name }, source)
+}
+
+/** Without variables, the official image starts, and shows only a form that asks for a database. */
+function unsetHostWarning(context: DiagnosisContext, pod: Pod): Verdict | undefined {
+  const container = podContainers(pod).find(({ spec }) => officialWordpress.test(spec.image ?? ''))
+  if (!container || container.isInit) return undefined
+  const { env = [], envFrom = [], volumeMounts = [] } = container.spec
+  const mayBeConfigured =
+    envFrom.length > 0 ||
+    env.some(({ name }) => name.startsWith('WORDPRESS_')) ||
+    volumeMounts.some(({ mountPath }) => mountPath.endsWith('/wp-config.php'))
+  if (mayBeConfigured) return undefined
+  const source = context.podSource(pod, [...container.path, 'image'])
+  return remark({ type: 'unsetDatabase', workload: pod.metadata.name }, source)
 }
 
 /** Finds the names in a stand-in's variables that no Service has, and that fail no request. */

@@ -20,6 +20,8 @@ import { type PhpScript, phpPage } from './script'
 
 const webUser = { uid: 33, gid: 33 }
 const documentRoot = '/var/www/html'
+const configPath = `${documentRoot}/wp-config.php`
+const setupPath = '/wp-admin/setup-config.php'
 export const wordpressSourceDirectory = '/usr/src/wordpress'
 
 const quoteSql = (text = '') => `'${text.replaceAll("'", "''")}'`
@@ -185,12 +187,33 @@ const install: PhpScript = (process, request) => {
   })
 }
 
+/** The real page begins a form for the database's address and login, which writes `wp-config.php`. */
+const setupPage: PhpScript = ({ computer, files }, request) => {
+  const title = 'WordPress &rsaquo; Setup Configuration File'
+  if (files.exists(configPath))
+    return page(title, '<p>The file <code>wp-config.php</code> already exists.</p>', 409)
+  recordPlaceholder(computer, request)
+  return page(
+    title,
+    `<h1>WordPress needs a database</h1>
+<p>The real page asks for its host, name, user and password. That form isn't simulated.</p>
+<p>Set <code>WORDPRESS_DB_HOST</code> and the other variables in the manifest instead.</p>`,
+  )
+}
+
+/** WordPress's `wp-load.php`: no script runs without a configuration file. */
+const configured =
+  (script: PhpScript): PhpScript =>
+  (process, request) =>
+    process.files.exists(configPath) ? script(process, request) : redirect(request, setupPath)
+
 export const wordpressScripts: { readonly [path: string]: PhpScript } = {
-  '/index.php': frontPage,
-  '/wp-comments-post.php': postComment,
-  '/wp-login.php': loginPage,
-  '/wp-admin/index.php': adminPage,
-  '/wp-admin/install.php': install,
+  '/index.php': configured(frontPage),
+  '/wp-comments-post.php': configured(postComment),
+  '/wp-login.php': configured(loginPage),
+  '/wp-admin/index.php': configured(adminPage),
+  '/wp-admin/install.php': configured(install),
+  [setupPath]: setupPage,
 }
 
 /** The image's files below `wordpressSourceDirectory`. */
@@ -219,7 +242,8 @@ function* createDatabase(process: Process): Task<boolean> {
 }
 
 /**
- * The image's `docker-entrypoint.sh`: copies WordPress into a document root that doesn't have it.
+ * The image's `docker-entrypoint.sh`: copies WordPress into a document root that doesn't have it, and
+ * writes `wp-config.php` if a variable configures WordPress.
  * Before version 5.7, it also makes root the default user, and creates the database.
  */
 export function* wordpressEntrypoint(process: Process, version: string): Task<number> {
@@ -243,8 +267,24 @@ export function* wordpressEntrypoint(process: Process, version: string): Task<nu
     if (files.user.uid === 0) changeOwnerRecursively(files, documentRoot, webUser)
     yield* errors.write(`Complete! WordPress has been successfully copied to ${documentRoot}\n`)
   }
-  const isConfigured = ['HOST', 'USER', 'PASSWORD', 'NAME'].some((one) => setting(process, one, ''))
-  if (isServer && isConfigured && /^([34]|5\.[0-6])\b/.test(version)) {
+  const isOld = /^([34]|5\.[0-6])\b/.test(version)
+  // Since version 5.7, the variables that a pod gets for a Service named `wordpress` count too.
+  const prefix = isOld ? 'WORDPRESS_DB_' : 'WORDPRESS_'
+  const names = [...variables.keys()].filter((name) => name.startsWith(prefix)).sort()
+  const isConfigured = isServer && names.length > 0
+  if (isConfigured && !files.exists(configPath)) {
+    if (!isOld) {
+      yield* errors.write(
+        `No 'wp-config.php' found in ${documentRoot}, but 'WORDPRESS_...' variables supplied; copying 'wp-config-docker.php' (${names.join(' ')})\n`,
+      )
+    }
+    const written = files.write(configPath, '<?php\n')
+    if (!written.ok) {
+      yield* errors.write(`${args[0]}: wp-config.php: ${errorText(written.error)}\n`)
+      return 1
+    }
+  }
+  if (isConfigured && isOld) {
     variables.set('WORDPRESS_DB_USER', setting(process, 'USER', 'root'))
     const isReached = yield* createDatabase(process)
     // Version 5 starts without its database.
