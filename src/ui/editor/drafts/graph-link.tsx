@@ -134,7 +134,7 @@ function Corrections() {
   )
 }
 
-/** Reads a tab now and shortly after each edit. Returns a function that withdraws its drafts. */
+/** Reads a tab now, and after each edit or change of namespace. The result withdraws its drafts. */
 function publishDrafts(
   session: Session,
   subject: string,
@@ -147,10 +147,11 @@ function publishDrafts(
   let timer: ReturnType<typeof setTimeout> | undefined
   let reads = Promise.resolve()
   let isOpen = true
+  let namespace = kubectlNamespace(session)
   /** Each edited tab's latest drafts, so that a syntax error doesn't remove its objects from the app. */
   const latest = new Map<string, { readonly text: string; readonly drafts: readonly Draft[] }>()
   const readText = async (text: string, isActive: boolean) => {
-    const options = { client, defaultNamespace: kubectlNamespace(session) }
+    const options = { client, defaultNamespace: namespace }
     const { active } = tabsStore(page).getState()
     const last = isActive
       ? latest.get(active)
@@ -187,6 +188,11 @@ function publishDrafts(
     chartsStore(page.run).subscribe(
       (state, before) => state.charts !== before.charts && schedule(),
     ),
+    session.lab.subscribe(() => {
+      const before = namespace
+      namespace = kubectlNamespace(session)
+      if (namespace !== before) schedule()
+    }),
     // Helm stores its releases in Secrets.
     session.cluster.secrets.subscribe(
       () => activeTab(tabsStore(page).getState()).chart && schedule(),

@@ -48,6 +48,24 @@ it("doesn't blame a line whose value the cluster doesn't have", async () => {
   })
 })
 
+it("follows the namespace of kubectl's context", async () => {
+  const page = await renderPage({ spec })
+  const shows = (...texts: string[]) =>
+    page.shows(() => expect(page.texts('line-note')).toEqual(texts))
+  const use = (namespace: string) => {
+    const line = `kubectl config set-context --current --namespace=${namespace}`
+    return page.command({ type: 'typeLine', session: 'a', line })
+  }
+  await page.command({ type: 'typeLine', session: 'a', line: 'kubectl create namespace shop' })
+  await page.write(manifest)
+  await use('shop')
+  await page.click('apply')
+  await page.settle()
+  await shows('3 ready', '3 endpoints')
+  await use('default')
+  await shows('not applied', 'not applied')
+})
+
 it('offers to delete an object that left the text, and shows a typed object in Details', async () => {
   const page = await renderPage({ spec })
   await page.apply(manifest)

@@ -14,7 +14,6 @@ import { lastApplyOf } from '../../session/work/last-apply'
 import { readApp } from '../app/read-app'
 import type { LineSpan } from '../text/text-editor'
 import { fetchLiveObjects, previewDeletion } from './deletion'
-import { kubectlNamespace } from './kubectl-namespace'
 import type { ManifestAction } from './manifest-command'
 import { summarizeMessages } from './message-list'
 import { parseManifestObjects } from './objects'
@@ -340,21 +339,6 @@ describe('an app', () => {
     const found = await engine.inspect({ kind: 'appManifests', chart: 'layers', edits })
     expect(found).toMatchObject({ built: [{ metadata: { name: 'dev-bad' } }] })
   })
-})
-
-it("infers kubectl's default namespace from the outcomes", async () => {
-  const use = async (namespace: string) => {
-    const line = `kubectl config set-context --current --namespace=${namespace}`
-    const [result] = await engine.command([{ type: 'typeLine', session: 'a', line }])
-    expect(result).toMatchObject({ ok: true, typed: { exitCode: 0 } })
-  }
-  expect(kubectlNamespace(session)).toBe('default')
-  await use('kube-public')
-  await run('dry-run', config('tea', 'x'))
-  expect(kubectlNamespace(session)).toBe('kube-public')
-  await run('dry-run', config('tea', 'x').replace('name: tea', 'name: tea\n  namespace: default'))
-  expect(kubectlNamespace(session)).toBe('kube-public')
-  await use('default')
 })
 
 it('reports an error when no API server responds', async () => {

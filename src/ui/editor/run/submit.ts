@@ -9,7 +9,6 @@ import { subjectOfPath } from '../../session/objects/object-path'
 import type { Session } from '../../session/owners/session'
 import { arrangementStore } from '../../session/view/arrangement-state'
 import { notify } from '../../session/view/ui-state'
-import { recordDefaultNamespace } from './kubectl-namespace'
 import { type ManifestAction, type ManifestSource, runManifest } from './manifest-command'
 import type { FileRange, Message } from './message'
 import type { LocatedObject } from './objects'
@@ -79,7 +78,6 @@ export async function submit(session: Session, options: SubmitOptions): Promise<
   const outcomes = all.filter(
     ({ index }) => objects.indexOf(objects[index]!) >= index || !objects[index],
   )
-  recordDefaultNamespace(session, objects, outcomes)
   const succeeded = outcomes.filter(({ operation }) => operation !== undefined)
   const failed = outcomes.filter(({ failure }) => failure)
   if (action === 'apply' || action === 'delete') notifyChanges(session, options, succeeded)
