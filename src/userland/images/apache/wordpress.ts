@@ -256,7 +256,9 @@ export function* wordpressEntrypoint(process: Process, version: string): Task<nu
     if (existing.ok && existing.value.length > 0) {
       yield* errors.write(`WARNING: ${documentRoot} is not empty! (copying anyhow)\n`)
     }
-    for (const path of wordpressFiles) {
+    // An image that builds on this one may add its own configuration.
+    const own = ['/wp-config.php'].filter((path) => files.exists(wordpressSourceDirectory + path))
+    for (const path of [...wordpressFiles, ...own]) {
       const source = files.read(wordpressSourceDirectory + path)
       makeDirectories(files, documentRoot + path.slice(0, path.lastIndexOf('/')))
       const copied = source.ok ? files.write(documentRoot + path, source.value) : source
