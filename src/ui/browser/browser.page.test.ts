@@ -39,3 +39,19 @@ it('restarts its own port-forward after a rollout, which stays green', async () 
   expect(pod).not.toBe(firstPod)
   expect(page.session.lab.get()?.browser).toMatchObject({ url, keepsReloading: true })
 })
+
+it('opens a Service through a new port-forward once the pod of its last one is gone', async () => {
+  const page = await renderPage({ spec: { masters: 1, workers: 1 } })
+  const type = (line: string) => page.command({ type: 'typeLine', session: 'test', line })
+  const open = () => page.act(page.get('service', { name: 'web' }), 'Open in browser')
+  await type('kubectl create deploy web --image=nginx:1.27; kubectl expose deploy web --port=80')
+  await page.settle()
+  await open()
+  const firstPod = await page.until(() => page.get('browser', { status: '200' }).dataset.pod)
+  await type('kubectl rollout restart deploy web; sleep 40')
+  await open()
+  await page.until(() =>
+    expect(page.get('browser', { status: '200' }).dataset.pod).not.toBe(firstPod),
+  )
+  expect(page.session.lab.get()?.portForwards).toHaveLength(1)
+})

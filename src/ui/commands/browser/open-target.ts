@@ -17,8 +17,15 @@ import { typeLines } from '../shell/shell-keyboard'
 import { shellStore } from '../shell/shell-state'
 import { openPage } from './browser-commands'
 
-/** The local port of each running port-forward that was started here, by its line without that port. */
-const forwardsOf = perSession(() => new Map<string, Promise<string | undefined>>())
+interface Forward {
+  /** The local port. Undefined if the command failed, which its shell then shows. */
+  readonly port: Promise<string | undefined>
+  /** Presses Ctrl+C, and resolves once the command has ended. */
+  stop(): Promise<void>
+}
+
+/** Each running port-forward that was started here, by its line without the local port. */
+const forwardsOf = perSession(() => new Map<string, Forward>())
 
 interface ForwardTarget {
   readonly subject: Subject
@@ -106,37 +113,49 @@ function forwardLine({ subject: { kind, key }, port }: ForwardTarget, localPort?
   return ['kubectl port-forward', `${kind}/${name}`, ports, ...inNamespace(namespace)].join(' ')
 }
 
-/** Starts a port-forward unless the target has one. Resolves like `startForward`. */
+/** Starts a port-forward unless the target has one that still leads to a pod. Resolves to its `port`. */
 async function ensureForward(session: Session, target: ForwardTarget, localPort?: number) {
   const forwards = forwardsOf(session)
   const id = forwardLine(target)
+  const earlier = forwards.get(id)
+  if (earlier && hasLostPod(session, await earlier.port)) await earlier.stop()
   const onEnd = () => forwards.delete(id)
   if (!forwards.has(id))
     forwards.set(id, startForward(session, forwardLine(target, localPort), onEnd))
-  const local = await forwards.get(id)
+  const local = await forwards.get(id)?.port
   if (local) targetsOf(session).set(Number(local), target)
   return local
 }
 
-/** Resolves to the local port. Undefined if the command failed, which its shell then shows. */
-function startForward(
-  session: Session,
-  line: string,
-  onEnd: () => void,
-): Promise<string | undefined> {
-  return new Promise((resolve) => {
-    const tab = shellStore(session).getState().showWithoutFocus()
+/** kubectl notices that its pod is gone only at the next connection, which then fails. */
+function hasLostPod({ lab, cluster }: Session, port: string | undefined): boolean {
+  const found = lab.get()?.portForwards?.find(({ localPort }) => localPort === Number(port))
+  return found !== undefined && cluster.pods.get(found.pod)?.metadata.uid !== found.podUid
+}
+
+function startForward(session: Session, line: string, onEnd: () => void): Forward {
+  const tab = shellStore(session).getState().showWithoutFocus()
+  const interruption = new AbortController()
+  let ended: Promise<void>
+  const port = new Promise<string | undefined>((resolve) => {
     let output = ''
-    let port: string | undefined
+    let found: string | undefined
     const listenTo = () => (bytes: Uint8Array) => {
-      if (port) return
+      if (found) return
       output += new TextDecoder().decode(bytes)
-      port = /Forwarding from 127\.0\.0\.1:(\d+) /.exec(output)?.[1]
-      if (port) resolve(port)
+      found = /Forwarding from 127\.0\.0\.1:(\d+) /.exec(output)?.[1]
+      if (found) resolve(found)
     }
-    void typeLines(session, [line], { tab, listenTo }).then(() => {
+    ended = typeLines(session, [line], { tab, listenTo, signal: interruption.signal }).then(() => {
       onEnd()
       resolve(undefined)
     })
   })
+  return {
+    port,
+    stop() {
+      interruption.abort()
+      return ended
+    },
+  }
 }
