@@ -40,6 +40,21 @@ export function Goals({ open, isAboveEditor }: Props) {
   )
 }
 
+/** Takes the goals' place above the editor while a question is open, whose choices are hidden then. */
+export function ChoicesLink() {
+  const page = usePage()
+  return (
+    <div className="lesson-goals">
+      <p className="lesson-wait">
+        Make your prediction first.
+        <Button variant="primary" onClick={() => raisePanel(page, 'lesson')}>
+          Show choices
+        </Button>
+      </p>
+    </div>
+  )
+}
+
 function WaitLine({ open }: Pick<Props, 'open'>) {
   const page = usePage()
   const { session, status } = open

@@ -1,7 +1,7 @@
 import './lesson-panel.css'
 import { lazyComponent } from '../base/loading/lazy-component'
 import { lessonStore, phaseOf } from '../session/teaching/open-lesson'
-import { Goals } from './goals'
+import { ChoicesLink, Goals } from './goals'
 import { LessonHeader } from './lesson-header'
 import { OpeningFailureView, OpeningView } from './opening-view'
 import { StepBody, TaskReminder } from './step-body'
@@ -41,6 +41,7 @@ export default function LessonPanel({ showsGoalsOnly, repeatsTask }: Props) {
       {shown && repeatsTask && <TaskReminder open={shown} />}
       <div className={showsGoalsOnly ? 'border-b border-line' : 'lesson-footer'} hidden={!shown}>
         {hasGoals && <Goals open={shown} isAboveEditor={showsGoalsOnly} />}
+        {phase === 'question' && showsGoalsOnly && <ChoicesLink />}
         {shown && !showsGoalsOnly && <StepButtons open={shown} />}
       </div>
     </section>

@@ -16,16 +16,7 @@ export function Revealed({ label, className = '', testId, children }: Props) {
   const textId = useId()
   useEffect(() => {
     const part = element.current
-    if (!part) return undefined
-    if (part.offsetParent) return reveal(part)
-    // The part has appeared behind another tab, so it waits until the lesson is in front.
-    const observer = new ResizeObserver(() => {
-      if (!part.offsetParent) return
-      observer.disconnect()
-      reveal(part)
-    })
-    observer.observe(part)
-    return () => observer.disconnect()
+    return part ? whenInFront(part, () => reveal(part)) : undefined
   }, [])
   return (
     <fieldset
@@ -41,6 +32,21 @@ export function Revealed({ label, className = '', testId, children }: Props) {
       </div>
     </fieldset>
   )
+}
+
+/** Calls `act` now, or once no other tab covers the lesson. Returns a function that ends that wait. */
+export function whenInFront(part: HTMLElement, act: () => void): () => void {
+  if (part.offsetParent) {
+    act()
+    return () => {}
+  }
+  const observer = new ResizeObserver(() => {
+    if (!part.offsetParent) return
+    observer.disconnect()
+    act()
+  })
+  observer.observe(part)
+  return () => observer.disconnect()
 }
 
 function reveal(part: HTMLElement): void {

@@ -6,7 +6,7 @@ import { type OpenLesson, phaseOf, stepOf } from '../session/teaching/open-lesso
 import { answerQuestion } from './lesson-actions'
 import { InlineText, LessonText } from './lesson-text'
 import { FileBlock, MoveBlock } from './move-block'
-import { Revealed } from './revealed'
+import { Revealed, whenInFront } from './revealed'
 import { StepResult } from './step-result'
 
 interface Props {
@@ -73,12 +73,18 @@ function useTaskInView(isFirstQuestion: boolean) {
   const [opensAtTop] = useState(isFirstQuestion)
   const body = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    if (opensAtTop) return undefined
-    const reveal = () =>
-      body.current?.querySelector('.lesson-task')?.scrollIntoView({ block: 'nearest' })
+    const part = body.current
+    if (opensAtTop || !part) return undefined
+    const reveal = () => part.querySelector('.lesson-task')?.scrollIntoView({ block: 'nearest' })
+    let stopWaiting = () => {}
     // The step's layout gives the panel its width after this render.
-    const frame = requestAnimationFrame(reveal)
-    return () => cancelAnimationFrame(frame)
+    const frame = requestAnimationFrame(() => {
+      stopWaiting = whenInFront(part, reveal)
+    })
+    return () => {
+      cancelAnimationFrame(frame)
+      stopWaiting()
+    }
   }, [opensAtTop])
   return body
 }

@@ -54,6 +54,16 @@ it("keeps the task above a file that shares the lesson's column", async () => {
   expect(task()).toBeNull()
 })
 
+it('leads from a file that covers the lesson back to the choices', async () => {
+  const page = await renderPage({ hash: '#lesson=first-manifest&step=2' })
+  await page.shows(() => expect(page.get('lesson').dataset.phase).toBe('question'))
+  const isHidden = () => page.all('lesson-choice')[0]!.closest('[hidden]') !== null
+  await page.click(page.all('tab')[0]!)
+  expect(isHidden()).toBe(true)
+  await page.click(page.role('button', 'Show choices'))
+  expect(isHidden()).toBe(false)
+})
+
 it('shows the command of a gesture only once the step is done', async () => {
   const page = await renderPage({ hash: '#lesson=workers&step=5' })
   await page.shows(() => expect(page.get('lesson').dataset.phase).toBe('question'))
