@@ -115,7 +115,7 @@ function EmptyState({ hasFocus }: { readonly hasFocus: boolean }) {
   const text = blindSpot
     ? `No visible workloads. ${blindSpot}`
     : hasFocus
-      ? "This step's objects don't exist now."
+      ? "This step's objects appear here once they exist."
       : isEmbedded
         ? 'No app yet.'
         : 'No app yet. Apply a manifest to see how its Services, workloads and configuration connect.'
