@@ -287,3 +287,16 @@ it("restores Killercoda's network device and pod addresses", async () => {
   )
   session.close()
 })
+
+it('restores a build with --no-cache as an image of its own', async () => {
+  const run = parse(fs.readFileSync(path.join(testdata, 'run-no-cache.json'), 'utf8'))
+  for (const session of [
+    await restore(run),
+    await start(run.spec, withoutHistory(run, targetOf(run))),
+  ]) {
+    expect(await problemsOf(session)).toEqual([])
+    const line = "docker images | awk '/site/ {print $3}' | sort -u | wc -l"
+    expect(await new User(session).output(line)).toBe('2')
+    session.close()
+  }
+})

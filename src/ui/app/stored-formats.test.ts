@@ -10,6 +10,7 @@ import { readSetting } from '../base/saved-data'
 import { shellHistoryStore } from '../commands/shell/shell-history'
 import { closedTabs } from '../editor/tabs/closed-tabs'
 import { activeTab, exampleHintOf, isEdited, tabsStore } from '../editor/tabs/tabs'
+import { readTabLesson } from '../lessons/tab-lesson'
 import { recentIds } from '../palette/find'
 import { allowedSites } from '../session/downloads/allowed-sites'
 import { pageFixture } from '../session/owners/session-fixture'
@@ -21,6 +22,7 @@ import { stageOptionsStore } from '../stage/surface/stage-options'
 import { tablesStore } from '../tables/tables-state'
 import { welcomeStore } from '../welcome/welcome-state'
 import { parseDestination } from './class/destination'
+import { teachingStore } from './class/teaching'
 import { wantedWidth } from './desk/sizes'
 import { ownSizesStore } from './desk/use-desk'
 
@@ -36,6 +38,7 @@ function loadLocalStorageOf(commit: string): void {
 
 beforeEach(() => {
   localStorage.clear()
+  sessionStorage.clear()
 })
 
 it('loads the settings saved by 9fb8431', () => {
@@ -101,6 +104,23 @@ it("loads a student's membership and a teacher's room", () => {
   expect(finished).toMatchObject([{ id: 'healthy-pods-no-site' }])
   const room = parseRoom(JSON.parse(localStorage[`kubarium.room.${seat?.classId}`]))
   expect(room?.students.map(({ id }) => id)).toContain(seat?.id)
+})
+
+it('loads the example that a student has opened, beside the lesson', () => {
+  loadLocalStorageOf('example')
+  expect(readMemberships()).toMatchObject([
+    { visited: '0ttdp85mse2b', visitedExample: 'ed8vk3s1j6h6' },
+  ])
+})
+
+it("loads a teacher's example for the class, and a lesson's way back", () => {
+  const saved: Record<string, string> = JSON.parse(readFixture('session-storage.json'))
+  for (const [key, text] of Object.entries(saved)) sessionStorage.setItem(key, text)
+  expect(teachingStore(pageFixture()).getState()).toMatchObject({
+    brought: { destination: { title: expect.stringContaining('Quorum') } },
+    broughtExample: { destination: { title: 'Liveness or readiness' } },
+  })
+  expect(readTabLesson()?.wayBack?.runId).toBe('715cfa51-f25e-4f8f-a510-551c150c2bac')
 })
 
 it("keeps the user's own sizes, each for its kind of work", () => {
