@@ -94,7 +94,7 @@ export const machines: readonly Term[] = [
     name: 'kube-proxy',
     otherNames: [],
     definition:
-      "kube-proxy writes the network rules that forward a Service's connections to its pods. " +
+      "kube-proxy writes the network rules that forward each of a Service's connections to one pod, by default at random. " +
       "It runs on each node, unless the cluster's network plugin does that work instead.",
   },
   {
