@@ -142,12 +142,19 @@ describe('WordPress', () => {
     expect(diagnosis('blog')).toMatch(/needs a database, but has no variable/)
   })
 
-  it('calls its default host once it has any variable', () => {
+  it('calls its default host if a WORDPRESS_ variable is set', () => {
     apply(deployment('blog', 'image: "wordpress:6.8", env: [{name: WORDPRESS_DEBUG, value: "1"}]'))
     // The image's default host is `mysql`.
     run('kubectl delete service mysql; sleep 60')
     expect(visit('blog').body).toContain('Error establishing a database connection')
     expect(diagnosis('blog')).toMatch(/stuck .*needs a database/)
+  })
+
+  it('shows no setup page if a derived image has its own wp-config.php', () => {
+    run("printf 'FROM wordpress:6.8\\nCOPY wp-config.php /usr/src/wordpress/\\n' > Dockerfile")
+    run("echo '<?php' > wp-config.php; docker build -q -t me/site .; docker push me/site")
+    apply(deployment('site', 'image: me/site') + service('site', 80))
+    expect(visit('site').body).toContain('Error establishing a database connection')
   })
 
   it('logs in as root and creates its database, but only before version 5.7', () => {

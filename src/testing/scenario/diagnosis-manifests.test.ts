@@ -128,6 +128,14 @@ const cases: readonly [name: string, manifest: string, ...notes: string[]][] = [
   ['only-backups', store('image: redis', '/backups'), `volumeMounts:${isOffVolume}`],
 
   ['blog-right', deployment(`image: wordpress, ${env('WORDPRESS_DB_HOST=redis:6379')}`)],
+  ['blog-command', deployment('image: wordpress, command: [sleep, infinity]')],
+  [
+    'blog-volume',
+    deployment(
+      'image: wordpress, volumeMounts: [{name: site, mountPath: /var/www/html/}]',
+      'volumes: [{name: site, hostPath: {path: /srv/site}}]',
+    ),
+  ],
   ['script', deployment('image: acme/app, command: [run.sh, migrate, "&&", serve]')],
   ['sidecar', deployment(local, proxy)],
   [

@@ -3,6 +3,7 @@
 import type { StatefulSet } from '../../../api/generated/apps-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
+import { isWithin } from '../../../lab/calls/data-directory'
 import { findCalls } from '../../../lab/calls/find-calls'
 import { localDatabases, mayServeLocally } from '../../../lab/calls/local-databases'
 import { mayCreate } from '../../../lab/calls/operators'
@@ -25,6 +26,7 @@ import { workloadsOf } from './workload-list'
 /** The known image that calls its database only for a request. */
 const wordpress = /(^|\/)wordpress($|[:@])/
 const officialWordpress = /^(docker\.io\/)?(library\/)?wordpress($|[:@])(?!cli)/
+const wordpressConfig = '/var/www/html/wp-config.php'
 
 /**
  * The lists of objects with which each workload had no warning. A search takes about a millisecond.
@@ -100,11 +102,13 @@ function missingHostWarning(context: DiagnosisContext, pod: Pod): Verdict | unde
 function unsetHostWarning(context: DiagnosisContext, pod: Pod): Verdict | undefined {
   const container = podContainers(pod).find(({ spec }) => officialWordpress.test(spec.image ?? ''))
   if (!container || container.isInit) return undefined
-  const { env = [], envFrom = [], volumeMounts = [] } = container.spec
+  const { command, args, env = [], envFrom = [], volumeMounts = [] } = container.spec
+  // Another program of the image, such as a script that copies its files, needs no database.
+  if (command || args) return undefined
   const mayBeConfigured =
     envFrom.length > 0 ||
     env.some(({ name }) => name.startsWith('WORDPRESS_')) ||
-    volumeMounts.some(({ mountPath }) => mountPath.endsWith('/wp-config.php'))
+    volumeMounts.some(({ mountPath }) => isWithin(wordpressConfig, mountPath.replace(/\/$/, '')))
   if (mayBeConfigured) return undefined
   const source = context.podSource(pod, [...container.path, 'image'])
   return remark({ type: 'unsetDatabase', workload: pod.metadata.name }, source)
