@@ -1,6 +1,7 @@
 import './browser.css'
 import { useCallback, useEffect, useLayoutEffect, useRef } from 'react'
 import type { Navigation } from '../../lab/traffic/web-page'
+import { isTextInput } from '../base/input/shortcut-handler'
 import { openPage } from '../commands/browser/browser-commands'
 import { useSession } from '../session/owners/contexts'
 import { useLab } from '../session/sources/hooks'
@@ -59,7 +60,9 @@ function usePanelFocus(openCount: number | undefined, isShown: boolean) {
     if (!openCount || !isShown || opener === undefined) return
     browserPanelStore(session).setState({ opener: undefined })
     returnTo.current = opener
-    panel.current?.focus()
+    // The panel and its page take time to load, in which the user may have begun to type elsewhere.
+    const { activeElement } = document
+    if (activeElement === opener || !isTextInput(activeElement)) panel.current?.focus()
   }, [session, openCount, isShown])
   useLayoutEffect(
     () => () => {

@@ -1,4 +1,4 @@
-import type { KeyboardEvent, SyntheticEvent } from 'react'
+import { type KeyboardEvent, type SyntheticEvent, useEffect } from 'react'
 import { shellKeyboardsStore } from '../commands/shell/shell-keyboard'
 import { shellStore } from '../commands/shell/shell-state'
 import { useSession } from '../session/owners/contexts'
@@ -22,11 +22,28 @@ const CONTROL_KEYS: { readonly [key: string]: string } = {
   ArrowDown: '\x0e',
 }
 
+/** A loading shell gives up the focus once the user clicks or types outside the terminal. */
+function useFocusRelease(isLoading: boolean): void {
+  const shells = shellStore(useSession())
+  useEffect(() => {
+    if (!isLoading) return undefined
+    const release = ({ target }: Event) => {
+      const isInside = target instanceof Element && target.closest('.workspace-terminal')
+      if (!isInside) shells.setState({ takesFocus: false })
+    }
+    const listening = new AbortController()
+    for (const type of ['pointerdown', 'keydown'])
+      addEventListener(type, release, { capture: true, signal: listening.signal })
+    return () => listening.abort()
+  }, [shells, isLoading])
+}
+
 /** Holds the focus while the terminal loads, so that no key is lost or runs a shortcut. */
 export function TypeAhead() {
   const typed = typedAheadOf(useSession())
   const { current, takesFocus } = shellStore.use()
   const isMounted = shellKeyboardsStore.use((keyboards) => keyboards[current] !== undefined)
+  useFocusRelease(!isMounted)
   if (isMounted || !takesFocus) return null
   const ahead = typed.get(current) ?? { inputs: [], text: '' }
   typed.set(current, ahead)

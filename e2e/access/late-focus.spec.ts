@@ -1,0 +1,42 @@
+import { EventEmitter, once } from 'node:events'
+import { expect, type Page, test } from '@playwright/test'
+import { Playground, small } from '../support/page'
+
+/** Delays a chunk's download. Returns the function that lets it continue. */
+async function holdChunk(page: Page, name: string): Promise<() => void> {
+  const chunk = new EventEmitter()
+  const released = once(chunk, 'release')
+  await page.route(`**/${name}-*.js`, (route) => released.then(() => route.continue()))
+  return () => chunk.emit('release')
+}
+
+test('a panel that loads late leaves the focus with whoever types in the editor', async ({
+  page,
+}) => {
+  const playground = new Playground(page)
+  const releaseTerminal = await holdChunk(page, 'terminal-panel')
+  const releaseBrowser = await holdChunk(page, 'browser-panel')
+  await page.setViewportSize({ width: 1920, height: 1080 })
+  await playground.open('/', small)
+  const text = page.getByTestId('editor').locator('.view-lines')
+
+  await test.step('the terminal, which still gets the keys that were meant for it', async () => {
+    await page.getByTestId('terminal-toggle').click()
+    await page.keyboard.type('echo $((6*7))nd\n')
+    await playground.write('# before')
+    releaseTerminal()
+    await expect(page.getByTestId('terminal-screen')).toContainText('42nd')
+    await page.keyboard.type('1234')
+    await expect(text).toContainText('before1234')
+  })
+
+  await test.step('the browser', async () => {
+    await playground.deploy(1)
+    await playground.act(playground.service('web'), 'Open in browser')
+    await playground.write('# before')
+    releaseBrowser()
+    await playground.until(page.getByTestId('browser'))
+    await page.keyboard.type('5678')
+    await expect(text).toContainText('before5678')
+  })
+})
