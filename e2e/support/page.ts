@@ -204,6 +204,8 @@ export class Playground {
 
   /** Opens the menu of an item on the stage with the keyboard, and clicks an entry. */
   async act(target: Locator, entry: string | RegExp): Promise<void> {
+    // A menu that opens under the resting pointer would open that item's submenu a moment later.
+    await this.page.mouse.move(0, 0)
     await target.focus()
     await target.press('Enter')
     const item = this.page.getByRole('menuitem', { name: entry })
