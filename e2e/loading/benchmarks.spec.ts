@@ -11,6 +11,8 @@ const commands = {
 
 for (const [name, args] of Object.entries(commands)) {
   test(`every group of ${name} prints its figures`, async () => {
+    // It runs all groups in turn, and so takes as long as a dozen journeys.
+    test.slow()
     const env = { ...process.env, KUBARIUM_BENCH_SMALLEST: '1' }
     const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: root, env })
     const figures = stdout.match(/^\{.*\}$/gm)?.map((line) => JSON.parse(line)) ?? []
