@@ -1,21 +1,13 @@
-import { EventEmitter, once } from 'node:events'
-import { expect, type Page, test } from '@playwright/test'
+import { expect, test } from '@playwright/test'
+import { holdRequests } from '../support/hold-requests'
 import { Playground, small } from '../support/page'
-
-/** Delays a chunk's download. Returns the function that lets it continue. */
-async function holdChunk(page: Page, name: string): Promise<() => void> {
-  const chunk = new EventEmitter()
-  const released = once(chunk, 'release')
-  await page.route(`**/${name}-*.js`, (route) => released.then(() => route.continue()))
-  return () => chunk.emit('release')
-}
 
 test('a panel that loads late leaves the focus with whoever types in the editor', async ({
   page,
 }) => {
   const playground = new Playground(page)
-  const releaseTerminal = await holdChunk(page, 'terminal-panel')
-  const releaseBrowser = await holdChunk(page, 'browser-panel')
+  const releaseTerminal = await holdRequests(page, '**/terminal-panel-*.js')
+  const releaseBrowser = await holdRequests(page, '**/browser-panel-*.js')
   await page.setViewportSize({ width: 1920, height: 1080 })
   await playground.open('/', small)
   const text = page.getByTestId('editor').locator('.view-lines')

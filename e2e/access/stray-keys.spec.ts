@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
+import { holdRequests } from '../support/hold-requests'
 import { Playground, small, web } from '../support/page'
 
 const KEY_GAP_SECONDS = 0.15
@@ -48,11 +49,7 @@ test('a manifest typed outside of the editor changes nothing, and a click focuse
   const playground = new Playground(page)
   const editor = page.getByTestId('editor')
   const lesson = page.getByTestId('lesson')
-  let releaseMonaco = () => {}
-  const isReleased = new Promise<void>((resolve) => {
-    releaseMonaco = resolve
-  })
-  await page.route('**/manifest-editor-*.js', (route) => isReleased.then(() => route.continue()))
+  const releaseMonaco = await holdRequests(page, '**/manifest-editor-*.js')
   await playground.open('/', small)
 
   await test.step('in the playground, after a click on a power button', async () => {

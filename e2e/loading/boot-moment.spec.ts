@@ -3,6 +3,7 @@ import path from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import type { Moment } from '../../src/lab/runs/moment'
 import { startStaticHost } from '../../src/testing/bench-page/static-host'
+import { holdRequests } from '../support/hold-requests'
 import { dropFiles } from '../support/homework'
 import { Playground } from '../support/page'
 
@@ -42,11 +43,7 @@ async function expectEarlyInputArrives(page: Page, origin: string): Promise<void
     await page.evaluate((copied) => navigator.clipboard.writeText(copied), text)
     await page.keyboard.press('ControlOrMeta+v')
   }
-  const panels = new EventEmitter()
-  const released = once(panels, 'release')
-  await page.route('**/{parts,terminal-panel}-*.js', (route) =>
-    released.then(() => route.continue()),
-  )
+  const releasePanels = await holdRequests(page, '**/{parts,terminal-panel}-*.js')
   const playground = new Playground(page)
   await playground.goto(`${origin}/`)
   await expect(playground.machine('worker-1')).toBeVisible()
@@ -60,7 +57,7 @@ async function expectEarlyInputArrives(page: Page, origin: string): Promise<void
   await page.keyboard.type('nd\n')
   await expect(page.getByTestId('narrator')).toHaveCount(0)
 
-  panels.emit('release')
+  releasePanels()
   const screen = page.getByTestId('terminal-screen')
   await expect(page.getByTestId('tab')).toContainText(['one.yaml', 'two.yaml', 'three.yaml'])
   await expect(screen).toContainText('42nd')

@@ -1,5 +1,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import { axeViolations } from '../support/axe'
+import { holdRequests } from '../support/hold-requests'
 import { choose, Playground, small, waitForSave, web } from '../support/page'
 
 const stored = { uid: '1', resourceVersion: '1' }
@@ -419,11 +420,7 @@ test('Apply works before Monaco has loaded, and the first hover loads the descri
   const editor = new Editor(page)
   const applied = editor.messages.filter({ hasText: 'created' }).first()
   const area = page.locator('.plain-editor')
-  let releaseMonaco = () => {}
-  const isReleased = new Promise<void>((resolve) => {
-    releaseMonaco = resolve
-  })
-  await page.route(/assets\/monaco-.*\.js/, (route) => isReleased.then(() => route.continue()))
+  const releaseMonaco = await holdRequests(page, /assets\/monaco-.*\.js/)
   await editor.open('/', small)
   await page.getByTestId('apply').click()
   await expect(applied).toBeVisible()

@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test'
+import { holdRequests } from '../support/hold-requests'
 import { minimal, Playground, small, tallViewport } from '../support/page'
 import { TypedShell } from '../support/typed-shell'
 
@@ -6,9 +7,7 @@ test.use({ viewport: tallViewport })
 
 test('the terminal @smoke', async ({ page }) => {
   const playground = new Playground(page)
-  let loadTerminal = () => {}
-  const mayLoad = new Promise<void>((resolve) => (loadTerminal = resolve))
-  await page.route('**/terminal-panel-*.js', (route) => mayLoad.then(() => route.continue()))
+  const loadTerminal = await holdRequests(page, '**/terminal-panel-*.js')
   await playground.open('/', minimal)
 
   await test.step('runs commands beside the stage', async () => {
