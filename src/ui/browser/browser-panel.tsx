@@ -60,7 +60,7 @@ function usePanelFocus(openCount: number | undefined, isShown: boolean) {
     if (!openCount || !isShown || opener === undefined) return
     browserPanelStore(session).setState({ opener: undefined })
     returnTo.current = opener
-    // The panel and its page take time to load, in which the user may have begun to type elsewhere.
+    // The user may have started typing elsewhere while the panel or its page was loading.
     const { activeElement } = document
     if (activeElement === opener || !isTextInput(activeElement)) panel.current?.focus()
   }, [session, openCount, isShown])
