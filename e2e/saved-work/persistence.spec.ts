@@ -8,6 +8,8 @@ import { installSecondClient, storedRuns } from '../support/second-client'
 const KILLS_PER_TEST = 5
 /** A same-origin URL that doesn't run the app but can read the site's storage. */
 const INERT_PAGE = '/kubarium.svg'
+/** About the interval at which a held key repeats. */
+const KEY_INTERVAL_MS = 30
 
 const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds))
 
@@ -18,6 +20,15 @@ async function repeatUntilClosed(act: (n: number) => Promise<unknown>): Promise<
   } catch {
     // The tab has closed or crashed.
   }
+}
+
+/**
+ * Presses a key, and waits on a timer of the page. Chromium postpones timers and IndexedDB events
+ * from a key press until the next frame, so a press in every frame would stop all saving.
+ */
+async function pressAndWait(page: Page, key: string): Promise<void> {
+  await page.keyboard.press(key)
+  await page.evaluate(pause, KEY_INTERVAL_MS)
 }
 
 /** Crashes the tab's renderer process, so that no unload handlers run. */
@@ -53,7 +64,7 @@ async function killTabRepeatedly(
       await page.evaluate((note) => window.writeNote(note), `note-${round}-${n}`)
       await pause(random.below(200))
     })
-    const typing = repeatUntilClosed((n) => page.keyboard.press(String(n % 10)))
+    const typing = repeatUntilClosed((n) => pressAndWait(page, String(n % 10)))
     // Wait until a ConfigMap and a key press must have been saved. Killing the tab
     // earlier would test nothing.
     if (round === 0) await expect.poll(() => Math.min(notes.length, keys)).toBeGreaterThan(0)
