@@ -50,6 +50,11 @@ export class ShellView implements ShellKeyboard {
   readonly #prompt = new PromptDetector()
   readonly #outputListeners = new Set<(bytes: Uint8Array) => void>()
   #isRaw = false
+  /**
+   * Whether keys wait for the first prompt, above which they would be drawn. A container's shell
+   * echoes them itself, and may print no prompt.
+   */
+  #awaitsFirstPrompt: boolean
   /** The text before the cursor that the user's next key replaces, as it would a selection. */
   #placeholder = ''
   /**
@@ -71,6 +76,7 @@ export class ShellView implements ShellKeyboard {
   ) {
     this.#page = session.page
     this.#container = container
+    this.#awaitsFirstPrompt = !target
     this.#files = target ? undefined : new SharedFiles(session)
     const fontSize = () => Number.parseFloat(getComputedStyle(container).fontSize)
     const { terminal, fit } = openScreen(container, fontSize())
@@ -229,6 +235,7 @@ export class ShellView implements ShellKeyboard {
    * be read from an up-to-date screen.
    */
   get #canType(): boolean {
+    if (this.#awaitsFirstPrompt) return false
     return this.#sendsRawKeys || this.#editor.isDrawn || this.#output.isDrained
   }
 
@@ -323,6 +330,7 @@ export class ShellView implements ShellKeyboard {
   }
 
   #print(bytes: Uint8Array): void {
+    this.#awaitsFirstPrompt = false
     this.#files?.noteOutput()
     this.#editor.hide()
     this.#output.write(bytes)
