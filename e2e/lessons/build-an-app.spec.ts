@@ -116,4 +116,17 @@ test('a beginner builds an app with Add, and writes its last block', async ({ pa
     await expect(lesson.getByTestId('lesson-end')).toBeVisible()
     await expect(page.getByTestId('tab')).toHaveCount(1)
   })
+
+  await test.step('both hosts are whole on a wide screen too', async () => {
+    await page.setViewportSize({ width: 1920, height: 1080 })
+    // The wide layout puts the Ingress beside its Service, instead of above it.
+    const leftOf = async (object: string) => (await card(object).boundingBox())?.x
+    await expect
+      .poll(async () => (await leftOf('Ingress/diary')) === (await leftOf('Service/diary')))
+      .toBe(false)
+    const hosts = card('Ingress/diary').getByText('news.example.com, diary.test')
+    const isWhole = (text: Element) =>
+      text.scrollWidth <= text.clientWidth && text.scrollHeight <= text.clientHeight
+    await expect.poll(() => hosts.evaluate(isWhole)).toBe(true)
+  })
 })

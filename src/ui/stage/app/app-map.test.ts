@@ -53,6 +53,15 @@ it('labels routes by their paths if they share a host', () => {
   expect(links.flatMap(({ note }) => note ?? [])).toEqual(['/', '/api'])
 })
 
+it('gives a second host its own line', () => {
+  const nodes = ['a.test', 'a.test, b.test'].map((note, index) => ({
+    ...node(`Ingress a/${index}`, 'entry'),
+    note,
+  }))
+  const { cards } = appMap({ nodes, edges: [] }, { groups: [], pastCalls: [], visited: undefined })
+  expect(cards.map(({ hasThirdLine }) => hasThirdLine)).toEqual([false, true])
+})
+
 const toWeb = { service: 'a/web', pod: 'a/nginx-1' }
 
 it.each<[string, RequestRoute, string[]]>([

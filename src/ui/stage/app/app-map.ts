@@ -185,13 +185,19 @@ function objectCards(
       role: isOwner ? 'workload' : (access.get(id) ?? roleOf(node, inbound)),
       namespace: frame,
       podShare: hasPods ? (POD_SHARES[kind] ?? DEFAULT_POD_SHARE) : undefined,
-      hasThirdLine: problem !== undefined || node.presence === 'optional' || WORDY_KINDS.test(kind),
+      hasThirdLine: problem !== undefined || isWordy(node),
       release: node.release && `${frame ?? ''} ${releaseKey(node.release)}`,
       title: isQualified ? `${name} · ${namespace}` : name,
       usage: [...new Set(uses)].join(', '),
       problem,
     }
   })
+}
+
+function isWordy({ kind, role, presence, note = '' }: GraphNode): boolean {
+  // The note of an entry or a route lists its hosts or its listeners.
+  const hasList = (role === 'entry' || role === 'route') && note.includes(', ')
+  return hasList || presence === 'optional' || WORDY_KINDS.test(kind)
 }
 
 function roleOf({ role }: GraphNode, inbound: readonly AppLink[]): CardRole {

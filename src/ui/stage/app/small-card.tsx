@@ -15,7 +15,14 @@ import { derive } from '../../session/sources/derive'
 import { useValue } from '../../session/sources/hooks'
 import { StageItem } from '../stage-item'
 import { isDefined, type ObjectCard } from './app-map'
-import { CardTitle, kindFits, kindLabel, useCardAttributes, useLiveObject } from './card-parts'
+import {
+  CardTitle,
+  kindFits,
+  kindLabel,
+  roomFor,
+  useCardAttributes,
+  useLiveObject,
+} from './card-parts'
 import type { Size } from './layout/map'
 import { TWO_LINES } from './layout/place-cards'
 
@@ -23,12 +30,20 @@ const PADDING = 20
 const ICON_WIDTH = 22
 /** A narrower card gives the icon's room to its text. */
 const WIDTH_WITH_ICON_MIN = 150
+const DETAIL_FONT_SIZE = 12
+
+/** Whether the icon leaves room for each word of the detail. A host's name can't wrap. */
+function iconFits({ width }: Size, detail = ''): boolean {
+  const room = width - PADDING - ICON_WIDTH
+  const fits = (word: string) => roomFor(word, 400, DETAIL_FONT_SIZE) <= room
+  return width >= WIDTH_WITH_ICON_MIN && detail.split(' ').every(fits)
+}
 
 /** The card of an object without pods, or of a reference's missing target. */
 export function SmallCard({ card, slot }: { readonly card: ObjectCard; readonly slot: Size }) {
   const { node, problem } = card
   const { detail, warning } = useDetail(card)
-  const hasIcon = slot.width >= WIDTH_WITH_ICON_MIN || slot.height < TWO_LINES
+  const hasIcon = slot.height < TWO_LINES || iconFits(slot, detail)
   const textWidth = slot.width - PADDING - (hasIcon ? ICON_WIDTH : 0)
   const suggestion = problem?.nearMatch && `Did you mean ${problem.nearMatch}?`
   const correction = useCorrection(slot.height > TWO_LINES ? problem : undefined)
