@@ -42,6 +42,8 @@ it.each([
   ['image', 'nginx', 'ngnix', 'ngnix'],
   ['cpu', '1000m', '1', undefined],
   ['imagePullPolicy', undefined, 'Always', undefined],
+  ['metrics', undefined, [{ type: 'Resource', resource: { name: 'cpu' } }], undefined],
+  ['minReplicas', undefined, 1, undefined],
   ['httpGet', { port: 80, host: '' }, { port: 80, scheme: 'HTTP' }, undefined],
   ['nodeSelector', undefined, { disk: 'ssd' }, 'nodeSelector: {"disk":"ssd"}'],
   ['selector', { a: 'b' }, { a: 'b', c: 'd' }, 'selector: {"a":"b","c":"d"}'],

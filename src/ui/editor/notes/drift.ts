@@ -48,7 +48,7 @@ export function driftOf(manifest: object, live: KubeObject): readonly Drift[] {
 
 /** The fields that the API server fills in, so that a text without them still has their value. */
 const DEFAULTED =
-  /^(imagePullPolicy|targetPort|replicas|strategy|backoffLimit|restartPolicy|\w+ClassName|serviceAccountName|finalizers|policyTypes|volumeMode|volumeName|protocol|\w+Seconds|\w+Threshold)$/
+  /^(imagePullPolicy|targetPort|replicas|minReplicas|metrics|strategy|backoffLimit|restartPolicy|\w+ClassName|serviceAccountName|finalizers|policyTypes|volumeMode|volumeName|protocol|\w+Seconds|\w+Threshold)$/
 /** The maps that get no defaults, and in which a further key changes the meaning. */
 const LABEL_MAPS = /^(selector|nodeSelector|matchLabels)$/
 const SHOWN_LENGTH_MAX = 60
