@@ -42,6 +42,8 @@ function ownerOf(session: Session, object: KubeObject): KubeObject | undefined {
 
 /** Returns the objects that pass a change on, in order: an autoscaler, a workload, its dependents. */
 export function chainOf(session: Session, object: KubeObject): readonly KubeObject[] {
+  // A deleted object has only its kind and its name.
+  if (isAutoscaler(object) && !object.metadata.uid) return [object]
   if (isAutoscaler(object)) return [object, scaleTargetOf(session, object) ?? []].flat()
   const above = ownerOf(session, object)
   const root = (above && ownerOf(session, above)) ?? above ?? object
