@@ -130,8 +130,7 @@ function fixForName({ fault, gate = '', className }: NameHop): string {
  */
 function kubectlDescribeCommand(kind: string, key: string): string {
   const [namespace = '', name = ''] = key.split('/')
-  const inNamespace = namespace === 'default' ? '' : ` -n ${namespace}`
-  return `kubectl describe ${kind.toLowerCase()} ${name}${inNamespace}`
+  return `kubectl describe ${kind.toLowerCase()} ${name} -n ${namespace}`
 }
 
 function fixForRule({ fault, host, path, among, object = '' }: RuleHop): string {

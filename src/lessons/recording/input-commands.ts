@@ -63,10 +63,10 @@ export function requestCommand(request: ApiRequest): string | undefined {
   if (isPlainObject(body) && body.metadata && (method === 'POST' || method === 'PUT')) {
     return objectCommand(method === 'POST' ? 'create' : 'replace', body)
   }
-  const [, group, namespace = 'default', resource, name] = objectPath.exec(path) ?? []
+  const [, group, namespace, resource, name] = objectPath.exec(path) ?? []
   if (!resource || !name) return undefined
   const target = [group ? `${resource}.${group}` : resource, name]
-  if (namespace !== 'default') target.push('-n', namespace)
+  if (namespace) target.push('-n', namespace)
   if (method === 'DELETE')
     return formatCommandLine(['kubectl', 'delete', ...target, '--wait=false'])
   const type = /^application\/(strategic|merge|json)-/.exec(contentType)?.[1]

@@ -36,8 +36,7 @@ interface ShellCallbacks {
  */
 export function execLine({ pod, container }: ShellContainer): string {
   const { namespace, name } = splitKey(pod)
-  const namespaceFlag = namespace === 'default' ? '' : `-n ${namespace} `
-  return `kubectl exec -it ${namespaceFlag}${name} -c ${container} -- sh`
+  return `kubectl exec -it -n ${namespace} ${name} -c ${container} -- sh`
 }
 
 const openedShellsOf = perSession(() => ({ count: 0 }))
