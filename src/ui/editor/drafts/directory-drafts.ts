@@ -19,7 +19,7 @@ export function directoryDrafts(session: Session, read: ReadText) {
       const drafts = draftsCache.get(text) ?? (await read(text, false))
       next.set(
         text,
-        drafts.map(({ object }) => ({ object })),
+        drafts.map(({ object, followsKubectl }) => ({ object, followsKubectl })),
       )
     }
     draftsCache = next

@@ -160,7 +160,7 @@ function publishDrafts(
     if (isActive) latest.set(active, { text, drafts: found })
     return found
   }
-  const readDirectory = directoryDrafts(session, readText)
+  let readDirectory = directoryDrafts(session, readText)
   const read = async () => {
     const current = activeTab(tabsStore(page).getState())
     if (!isOpen || subjectOf(current) !== subject) return
@@ -191,7 +191,10 @@ function publishDrafts(
     session.lab.subscribe(() => {
       const before = namespace
       namespace = kubectlNamespace(session)
-      if (namespace !== before) schedule()
+      if (namespace === before) return
+      // The reader has cached the other files' drafts with the old namespace.
+      readDirectory = directoryDrafts(session, readText)
+      schedule()
     }),
     // Helm stores its releases in Secrets.
     session.cluster.secrets.subscribe(

@@ -76,6 +76,7 @@ export async function readDrafts(text: string, options: ReadOptions): Promise<re
           ...item.value,
           metadata: { ...(item.value.metadata as object), name, ...scope },
         },
+        ...(scope && !namespace && { followsKubectl: true }),
         text,
         place: { document: item.document, path: item.itemPath },
         lines: { first, last: Math.max(first, end - 1) },
@@ -90,7 +91,7 @@ export async function readDrafts(text: string, options: ReadOptions): Promise<re
   // An object whose name has left the text was renamed or deleted.
   const words = new Set(lost.length > 0 ? text.split(/[\s"',{}]+/) : [])
   const kept = lost.filter(({ object }) => words.has(object.metadata.name))
-  return [...drafts, ...kept.map(({ object }) => ({ object }))]
+  return [...drafts, ...kept.map(({ object, followsKubectl }) => ({ object, followsKubectl }))]
 }
 
 /** Returns the paths of a value's fields and items, the outer ones first. */

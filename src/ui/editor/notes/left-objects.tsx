@@ -1,17 +1,26 @@
 import { useEffect } from 'react'
+import type { KubeObject } from '../../../api/object'
 import { templateOf } from '../../../explain/references/pod-template'
 import { Button } from '../../base/controls/button'
 import { CloseButton } from '../../base/controls/close-button'
 import { idOf } from '../../kinds/graph/node-id'
-import { pathOf, subjectOf } from '../../session/objects/object-path'
+import { namespaceSuffix } from '../../session/objects/listed-objects'
+import { groupKindOf, pathOf, subjectOf } from '../../session/objects/object-path'
 import { useSession } from '../../session/owners/contexts'
 import { runStore } from '../../session/owners/stores'
 import { useValue } from '../../session/sources/hooks'
-import { editorLinkOf } from '../../session/work/editor-link'
+import { type Draft, editorLinkOf } from '../../session/work/editor-link'
 import { liveObjectsOf, notedDiagnosisOf, type Predictions } from './use-line-notes'
 
-/** For each applied object's UID, the tab or the app whose text it last matched. */
-const originsStore = runStore<{ readonly [uid: string]: string | undefined }>(() => ({}))
+/** The tab or the app whose text an object last matched, and whether that named no namespace. */
+interface Origin extends Pick<Draft, 'followsKubectl'> {
+  readonly unit: string
+}
+
+/** The origin of each applied object, by its UID. */
+const originsStore = runStore<{ readonly [uid: string]: Origin | undefined }>(() => ({}))
+
+const kindAndName = (object: KubeObject) => `${groupKindOf(object)} ${object.metadata.name}`
 
 interface Props {
   readonly unit: string
@@ -28,16 +37,28 @@ export function LeftObjects({ unit, predictions }: Props) {
   const isShown = useValue(notedDiagnosisOf(session)) !== undefined
   useEffect(() => {
     const applied = [...predictions.values()].filter(({ live, effects }) => live && !effects?.[0])
-    store.setState(Object.fromEntries(applied.map(({ live }) => [live!.metadata.uid, unit])))
+    store.setState(
+      Object.fromEntries(
+        applied.map(({ live, draft: { followsKubectl } }) => [
+          live!.metadata.uid,
+          { unit, followsKubectl },
+        ]),
+      ),
+    )
   }, [store, unit, predictions])
   const written = new Set(drafts.map(({ object }) => idOf(object)))
-  const left = [...objects].filter(
-    ([id, { metadata }]) =>
-      origins[metadata.uid!] === unit && !written.has(id) && !metadata.deletionTimestamp,
+  const following = new Set(
+    drafts.filter((draft) => draft.followsKubectl).map(({ object }) => kindAndName(object)),
   )
+  const left = [...objects].filter(([id, one]) => {
+    const origin = origins[one.metadata.uid!]
+    if (origin?.unit !== unit || written.has(id) || one.metadata.deletionTimestamp) return false
+    // The text still has the object if only kubectl's namespace has changed since it was applied.
+    return !(origin.followsKubectl && following.has(kindAndName(one)))
+  })
   const object = (left.find(([, one]) => templateOf(one)) ?? left[0])?.[1]
   if (!object || !isShown) return null
-  const title = `${object.kind} ${object.metadata.name}`
+  const title = `${object.kind} ${object.metadata.name}${namespaceSuffix(session.cluster, pathOf(object))}`
   const remove = async () => {
     const { deleteObject } = await import('../../commands/objects/delete-object')
     await deleteObject(session, { path: pathOf(object), subject: subjectOf(object) })
@@ -53,8 +74,6 @@ export function LeftObjects({ unit, predictions }: Props) {
       <span className="min-w-0 flex-1 break-words">
         <b className="text-ink">{title}</b> left this text, but stays in the cluster.
         {left[1] && ` So ${left[2] ? 'do' : 'does'} ${left.length - 1} more.`}
-        {/^(Namespace|CustomResourceDefinition|PersistentVolumeClaim)$/.test(object.kind ?? '') &&
-          ' Deleting it can also delete all that it holds.'}
       </span>
       <Button className="h-6 px-2 text-xs" title={`Delete ${title}`} onClick={remove}>
         Delete it

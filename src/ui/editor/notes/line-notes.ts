@@ -45,6 +45,8 @@ export interface NotedObject {
   /** Undefined if the object doesn't exist, or the page doesn't list its kind. */
   readonly live?: KubeObject | undefined
   readonly effects?: readonly ApplyEffect[] | undefined
+  /** The namespace that the notes must name, because the text doesn't and another has a namesake. */
+  readonly namespace?: string | undefined
   /** The ready endpoints of a Service. Undefined for other kinds, and if they aren't known. */
   readonly endpoints?: number | undefined
   /** The completed and the wanted pods of a Job. */
@@ -118,7 +120,7 @@ function kubectlLine(
   verb: string,
   { kind, name, namespace }: NonNullable<Entry['object']>,
 ): string {
-  const scope = namespace && namespace !== 'default' ? ` -n ${namespace}` : ''
+  const scope = namespace ? ` -n ${namespace}` : ''
   return `kubectl ${verb} ${kind.toLowerCase()}/${name}${scope}`
 }
 
@@ -169,7 +171,7 @@ function stateNote(entry: Entry, noted: NotedObject): FieldNote {
     path: entry.cause?.type === 'nextRun' ? ['spec', 'schedule'] : usual,
     type: 'state',
     state: entry.state,
-    text: stateText(entry, noted),
+    text: stateText(entry, noted) + (noted.namespace ? ` in ${noted.namespace}` : ''),
     detail: detailOf(entry),
     command: entry.object && kubectlLine('get', entry.object),
   }

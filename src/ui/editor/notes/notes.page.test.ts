@@ -63,7 +63,14 @@ it("follows the namespace of kubectl's context", async () => {
   await page.settle()
   await shows('3 ready', '3 endpoints')
   await use('default')
-  await shows('not applied', 'not applied')
+  await shows('not applied in default', 'not applied in default')
+  await page.click('apply')
+  await page.settle()
+  await shows('3 ready in default', '3 endpoints in default')
+  expect(page.has('left-object')).toBe(false)
+
+  await page.write(manifest.split('---')[1]!)
+  await page.shows(() => expect(page.text('left-object')).toMatch(/^Deployment web in \w+ left/))
 })
 
 it('offers to delete an object that left the text, and shows a typed object in Details', async () => {

@@ -1,23 +1,18 @@
 // Predicts Apply from the page's tables. Even a dry run would reach webhooks and the audit log.
 import { lastApplied, withLastAppliedText } from '../../../api/apply/last-applied'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
-import {
-  apiVersionOf,
-  controllerOf,
-  type KubeObject,
-  keyOf,
-  type ResourceRef,
-} from '../../../api/object'
+import { apiVersionOf, controllerOf, type KubeObject, type ResourceRef } from '../../../api/object'
 import type { ApplyEffect } from '../../../lab/explanations/apply-effect'
 import { childAt, fieldOf } from '../../../std/plain-object'
+import { formatList } from '../../base/words'
 import { isImmutableError } from '../../commands/manifest/field-path'
 import { configEffect } from '../../kinds/workloads/config-effect'
 import { type Effect, type Update, workloadEffects } from '../../kinds/workloads/workload-effects'
 import type { ClusterStore } from '../../session/objects/cluster-store'
 import { accessKeyOf, accessTo, isComplete } from '../../session/objects/kind-access'
-import { customKindFor, groupKindOf, typedKeyOf } from '../../session/objects/object-path'
+import { findListed, otherNamespacesOf } from '../../session/objects/listed-objects'
+import { customKindFor } from '../../session/objects/object-path'
 import { BUILT_IN_RESOURCES } from '../../session/objects/other-kinds'
-import { ObjectTable } from '../../session/objects/table'
 import type { Session } from '../../session/owners/session'
 import { applyLocally, editedFields, type FieldPath } from './local-apply'
 
@@ -29,18 +24,15 @@ export async function predictApply(
   session: Session,
   manifests: readonly KubeObject[],
 ): Promise<readonly (readonly ApplyEffect[])[]> {
-  const tables: ObjectTable[] = Object.values(session.cluster).filter(
-    (part) => part instanceof ObjectTable,
-  )
   return manifests.map((manifest) => {
     const ref = customKindFor(manifest) ?? BUILT_IN_RESOURCES.get(manifest.kind ?? '')
     if (!ref || (session.attachment && ref.kind === 'Secret')) return []
-    const [key, typedKey] = [keyOf(manifest), typedKeyOf(manifest)]
-    const live = tables
-      .map((table) => table.get(key) ?? table.get(typedKey))
-      .find((object) => object && groupKindOf(object) === groupKindOf(manifest))
+    const live = findListed(session.cluster, manifest)
     const unknown = [{ path: ['kind'], ...UNKNOWN }]
-    if (!live) return isListed(session.cluster, ref.kind, manifest) ? unknown : []
+    if (!live)
+      return isListed(session.cluster, ref.kind, manifest)
+        ? [creationEffect(session.cluster, manifest)]
+        : []
     try {
       return predictUpdate(session, ref, { live, manifest })
     } catch {
@@ -48,6 +40,18 @@ export async function predictApply(
       return unknown
     }
   })
+}
+
+/** After a change of kubectl's namespace, the text's object may exist, but in another namespace. */
+function creationEffect(cluster: ClusterStore, manifest: KubeObject): ApplyEffect {
+  const others = otherNamespacesOf(cluster, manifest)
+  if (others.length === 0) return { path: ['kind'], ...UNKNOWN }
+  const { name, namespace } = manifest.metadata
+  return {
+    path: ['kind'],
+    text: `${UNKNOWN.text} in ${namespace}`,
+    detail: `${manifest.kind} ${name} exists in ${formatList(others)}. Apply creates another one in ${namespace}.`,
+  }
 }
 
 function isListed(cluster: ClusterStore, kind: string, object: KubeObject): boolean {

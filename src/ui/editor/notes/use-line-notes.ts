@@ -12,6 +12,7 @@ import { expiredJobsOf } from '../../kinds/graph/expired-jobs'
 import { idOf } from '../../kinds/graph/node-id'
 import { graphOf } from '../../kinds/graph/source'
 import { lastApplied } from '../../kinds/objects/last-applied'
+import { otherNamespacesOf } from '../../session/objects/listed-objects'
 import { useSession } from '../../session/owners/contexts'
 import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
@@ -119,13 +120,15 @@ export function useLineNotes(
       drafts.map((draft): NotedObject => {
         const [live, known] = [objects.get(idOf(draft.object)), predictions.get(idOf(draft.object))]
         const holds = known?.live === live && jsonEqual(known?.draft.manifest, draft.manifest)
+        const hasNamesake = live && otherNamespacesOf(session.cluster, live).length > 0
         return {
           draft,
           live,
+          namespace: hasNamesake && draft.followsKubectl ? live.metadata.namespace : undefined,
           effects: holds && !expired.includes(idOf(draft.object)) ? known?.effects : undefined,
         }
       }),
-    [drafts, objects, predictions, expired],
+    [session, drafts, objects, predictions, expired],
   )
   return useDerived(() => {
     const diagnosis = notedDiagnosisOf(session)

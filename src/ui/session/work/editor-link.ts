@@ -23,6 +23,8 @@ export interface Draft {
   /** The object as it is written, with its namespace, and the whole text. Undefined if `lines` is. */
   readonly manifest?: KubeObject
   readonly text?: string
+  /** Set if the text names no namespace, so that the object goes to kubectl's current one. */
+  readonly followsKubectl?: true
   /** The path of its file in an app. Undefined for a lone tab, and for generated objects. */
   readonly file?: string | undefined
 }
