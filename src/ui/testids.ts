@@ -61,7 +61,7 @@
  * | `left-object` | an applied object that is no longer in the text |
  * | `messages` | list of outcomes; each item has `data-tone`: `good`, `plain`, `bad`, `note` (stored, not simulated); `outcome` counts them |
  * | `differences`, `diff` | the result of a dry run; lines have `data-line`: `same`, `added`, `removed` |
- * | `delete-preview`, `confirm-delete` | the objects that Delete would remove, and its confirm button |
+ * | `delete-preview`, `data-loss`, `confirm-delete` | the question before a deletion: its objects, whose data is lost, and its confirm button |
  * | `review` | the dialog before a write to a real cluster: `data-state` (`pending`, `read-only`, `confirmable`, `failed`, `unchanged`, `refused`); inside: `review-context`, `review-command`, `review-copy`, a `review-change` for each object, `review-note`, `review-warning`, `review-error`, `review-status`, `review-cancel`, `review-confirm` |
  * | `gallery`, `gallery-search`, `example` | examples, each with `data-example`; `play-example`, `open-example`, `apply-example`; `example-hint` is the hint above the editor |
  * | `example-panel` | the example that plays: `data-example`, `data-step`, `data-slide`, `data-done`, `data-stuck`; inside: `example-text`, `example-choice`, `example-outcome`, `example-output`, `example-next`, `example-edit`, `excerpt`, `leave-example`; `example-opening` while it starts |

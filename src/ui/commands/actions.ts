@@ -19,6 +19,7 @@ import { viewsOf } from '../kinds/cluster/views'
 import { containerViews, runningContainers, unpulledContainers } from '../kinds/pod/container-view'
 import { isRunning } from '../kinds/pod/phase'
 import { needing, supported } from '../session/capabilities'
+import { namespaceSuffix } from '../session/objects/listed-objects'
 import { kindTitle, pathOfSubject, subjectOfPath } from '../session/objects/object-path'
 import type { Session } from '../session/owners/session'
 import type { Subject } from '../session/subject'
@@ -315,7 +316,7 @@ function objectActions(session: Session, subject: Subject): readonly ObjectActio
     editAction(session, subject, path),
     {
       id: 'delete',
-      label: `Delete ${kindTitle(subject)}`,
+      label: `Delete ${kindTitle(subject)}${namespaceSuffix(session.cluster, path)}`,
       icon: Trash2,
       section: 'object',
       danger: true,

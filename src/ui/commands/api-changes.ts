@@ -1,5 +1,7 @@
+import type { PersistentVolumeClaim } from '../../api/generated/core-v1'
 import type { KubeObject } from '../../api/object'
 import type { ActionMark } from '../../sim/actions'
+import { fieldOf } from '../../std/plain-object'
 import { pathOf } from '../session/objects/object-path'
 import type { Session } from '../session/owners/session'
 import type { Subject } from '../session/subject'
@@ -22,15 +24,40 @@ interface ApiWrite {
   readonly undoes: string
   readonly subject?: Subject
   readonly changes: readonly ApiChange[]
+  /** The virtual time before the write, in microseconds. */
+  readonly startedAt: number
+  /** The sentence that says why the write can't be undone. Undefined if the caller knows no reason. */
+  readonly whyFinal?: string | undefined
 }
 
 /**
- * Shows a notice for the user's write to the API, with an Undo that reverts every changed object.
+ * Shows a notice for the user's write to the API, with an Undo that reverts every changed object, or
+ * with the reason why there is none.
  */
 export function notifyApiWrite(session: Session, write: ApiWrite): void {
-  const { text, undoes, subject, changes } = write
-  const undo = { undoes, undo: () => revertChanges(session, changes) }
+  const { text, undoes, subject, changes, startedAt } = write
+  const why = write.whyFinal ?? changes.map(irreversibleReason).find(Boolean)
+  if (why) {
+    notifyDone(session, { text: `${text}.`, subject, final: { why, before: startedAt } })
+    return
+  }
+  const operation = () => ({
+    deleted: changes.flatMap(({ before, after }) => (before ? [] : (after ?? []))),
+    written: changes.flatMap(({ before }) => before ?? []),
+  })
+  const undo = { undoes, operation, undo: () => revertChanges(session, changes) }
   notifyDone(session, { text, subject, undo })
+}
+
+/** Undefined unless the API server would refuse to change the object back. */
+function irreversibleReason({ before, after }: ApiChange): string | undefined {
+  if (!before || !after) return undefined
+  if (fieldOf(after, 'immutable') === true && fieldOf(before, 'immutable') !== true)
+    return `An immutable ${after.kind} can't be changed back.`
+  if (after.kind !== 'PersistentVolumeClaim') return undefined
+  const sizeOf = (claim: KubeObject) =>
+    (claim as PersistentVolumeClaim).spec.resources?.requests?.storage
+  return sizeOf(after) === sizeOf(before) ? undefined : "A disk can't shrink."
 }
 
 /** Reverts changes in reverse order, because a later object may depend on an earlier one. */

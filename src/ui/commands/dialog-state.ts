@@ -4,6 +4,18 @@ import { sessionStore } from '../session/owners/stores'
 import type { ImageForm } from './workloads/describe-image'
 import type { Workload } from './workloads/workload'
 
+/** The question before a button deletes data, or all objects of a manifest. */
+export interface DeletionQuestion {
+  readonly title: string
+  readonly submitLabel: string
+  /** The sentences that say whose data is lost. */
+  readonly losses: readonly string[]
+  /** What else the user should know. */
+  readonly text?: string
+  /** The objects to list. `detail` names what is deleted with each. */
+  readonly targets?: readonly { readonly name: string; readonly detail: string }[]
+}
+
 /** A dialog that asks for input or confirmation before an action runs. */
 export type ActionDialog =
   | { readonly kind: 'scale'; readonly workload: Workload }
@@ -32,6 +44,7 @@ export type ActionDialog =
       build(image: string): void
     }
   | { readonly kind: 'reset' }
+  | (DeletionQuestion & { readonly kind: 'deletion'; run(): void })
   | {
       readonly kind: 'confirm'
       readonly title: string

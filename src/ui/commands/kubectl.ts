@@ -15,7 +15,7 @@ import {
 } from './program'
 import type { Write } from './review/write'
 import { shellHistoryStore } from './shell/shell-history'
-import { whilePending } from './undo-history'
+import { outdateUndo, whilePending } from './undo-history'
 
 /**
  * Runs kubectl, and adds the command to the shell history. Returns false if the user declines it,
@@ -34,6 +34,7 @@ export async function kubectl(session: Session, args: readonly string[]): Promis
 /** Shows an action's error. If the API is down, the reason comes first, because no error names it. */
 export function notifyFailure(session: Session, error: string): void {
   const status = statusOf(session).get()
+  outdateUndo(session)
   notify(
     session.page,
     status.tone === 'silent' ? `That failed. ${statusText(status)} (${error})` : error,
@@ -50,15 +51,22 @@ export function startKubectl(
   args: readonly string[],
   callbacks: ProgramCallbacks = {},
 ): RunningProgram {
-  const command = ['kubectl', ...withoutDefaultNamespace(args), ...impersonationFlags(session)]
-  shellHistoryStore(session.page).getState().add(formatCommandLine(command))
+  const command = ['kubectl', ...args, ...impersonationFlags(session)]
+  shellHistoryStore(session.page)
+    .getState()
+    .add(formatCommandLine(asTyped(session, command)))
   return startProgram(session, { command, write: { args } }, callbacks)
 }
 
-/** Removes `-n default`, which a user of the simulator wouldn't type. */
-function withoutDefaultNamespace(args: readonly string[]): readonly string[] {
-  const index = args.indexOf('-n')
-  return index >= 0 && args[index + 1] === 'default' ? args.toSpliced(index, 2) : args
+/**
+ * Removes `-n default` while that is kubectl's current namespace, because a user wouldn't type it.
+ * The command that runs keeps the flag, because the page learns of a new namespace with a delay.
+ */
+function asTyped({ attachment, lab }: Session, command: readonly string[]): readonly string[] {
+  const current = attachment?.defaultNamespace ?? lab.get()?.kubectlNamespace ?? 'default'
+  const index = command.indexOf('-n')
+  const isImplied = index >= 0 && command[index + 1] === 'default' && current === 'default'
+  return isImplied ? command.toSpliced(index, 2) : command
 }
 
 /** A command to run on the user's simulated computer, with the files to write there first. */

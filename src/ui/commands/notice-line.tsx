@@ -74,11 +74,11 @@ export function NoticeText({ isHidden, isPlain }: NoticeProps) {
 /** Undoes the latest action, or goes back to before it. It stays until the user's next action. */
 export function UndoButton() {
   const session = useSession()
-  const { past, done } = undoHistoryStore.use()
+  const { past, done, isOutdated } = undoHistoryStore.use()
   const undoable = undoHistoryStore.use(offeredUndo)
-  // An Apply or a typed command has no place in the history.
-  const isOutdated = useHasLaterAction(done?.action)
-  if (isOutdated) return null
+  // A typed command has no place in the history.
+  const hasLaterAction = useHasLaterAction(done?.action)
+  if (isOutdated || hasLaterAction) return null
   if (past && !session.page.isPlayer && supports(session, 'runs')) {
     return (
       <Button

@@ -44,7 +44,12 @@ it('undoes an Apply before an older power-on, and restores the object', async ()
   }
   notifyDone(session, { text: 'Powered on worker-3.', undo: { undoes: 'power it off', undo } })
   const changes = [{ name: 'deployment.apps/web', before: web(3, '4'), after: web(5, '9') }]
-  notifyApiWrite(session, { text: 'deployment.apps/web configured', undoes: 'undo it', changes })
+  notifyApiWrite(session, {
+    text: 'deployment.apps/web configured',
+    undoes: 'undo it',
+    changes,
+    startedAt: 0,
+  })
   undoLatest(session)
   await expect.poll(() => sent.at(-1)?.method).toBe('PUT')
   expect(sent.at(-1)).toMatchObject({ path: expect.stringContaining('/web'), body: web(3, '9') })

@@ -4,7 +4,9 @@ import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
 import type { Subject } from '../session/subject'
 import { type Notice, noticeStore, notify } from '../session/view/ui-state'
+import { applyFailureStore } from '../session/work/apply-failure'
 import { latestAction } from '../session/work/latest-action'
+import type { Operation } from './objects/data-loss'
 
 /** A completed user action that can be undone. */
 export interface UndoableAction {
@@ -13,6 +15,8 @@ export interface UndoableAction {
   /** The description of the undo: `power worker-2 on`. */
   readonly undoes: string
   undo(): Promise<unknown>
+  /** What `undo` would delete and write. Undefined if it can't destroy data. */
+  operation?(): Operation
 }
 
 /** A completed user action that can't be undone. */
@@ -21,7 +25,7 @@ interface IrreversibleAction {
   readonly final: Irreversibility
 }
 
-interface Irreversibility {
+export interface Irreversibility {
   /** The sentence that explains why the action can't be undone. */
   readonly why: string
   /**
@@ -41,6 +45,8 @@ interface UndoState {
   readonly done?: Done
   /** Whether the latest action was an Undo, so that the one before can be undone next. */
   readonly hasUndone?: boolean
+  /** Whether the user has since tried something that left nothing to undo, such as a refused Apply. */
+  readonly isOutdated?: boolean
   /** The number of commands that have started and not yet ended. */
   readonly pendingCount?: number
 }
@@ -54,6 +60,8 @@ interface Done extends Pick<DoneNotice, 'subject' | 'isEdit'> {
 
 const ACTIONS_MAX = 50
 
+export const DATA_IS_GONE = "Undo can't restore the data."
+
 export const undoHistoryStore = sessionStore<UndoState>(() => ({ actions: [] }))
 
 interface DoneNotice {
@@ -63,7 +71,7 @@ interface DoneNotice {
   readonly tone?: Notice['tone']
   /** True if only the editor's files have changed, so that no result follows. */
   readonly isEdit?: true
-  readonly undo?: Pick<UndoableAction, 'undoes' | 'undo'>
+  readonly undo?: Pick<UndoableAction, 'undoes' | 'undo' | 'operation'>
   /** Set if the action can't be undone. */
   readonly final?: Irreversibility | undefined
 }
@@ -80,12 +88,21 @@ export function notifyDone(session: Session, done: DoneNotice): void {
   noticeStore(session.page).setState({ notice: posted })
   const notice = posted.id
   const action = latestAction(session)
-  undoHistoryStore(session).setState({ past: undefined, done: { notice, action, subject, isEdit } })
+  undoHistoryStore(session).setState({
+    past: undefined,
+    isOutdated: false,
+    done: { notice, action, subject, isEdit },
+  })
   if (!supports(session, 'directWrites')) return
   if (final) {
     pushAction(session, { notice, final })
     undoHistoryStore(session).setState({ past: final })
   } else if (undo) pushAction(session, { notice, ...undo })
+}
+
+/** Hides Undo, because the message beside it is no longer about the action that it would reverse. */
+export function outdateUndo(session: Session): void {
+  undoHistoryStore(session).setState({ isOutdated: true })
 }
 
 /** Counts a command until it has ended. Meanwhile, Undo and the result are those of the action before. */
@@ -125,8 +142,16 @@ function removeAction(session: Session, action: DoneAction): void {
 const isUndoable = (action: DoneAction | undefined): action is UndoableAction =>
   action !== undefined && 'undo' in action
 
-/** Undoes an action and removes it from the history, so that it can't be undone twice. */
-export function undoAction(session: Session, action: UndoableAction): void {
+/**
+ * Undoes an action and removes it from the history, so that it can't be undone twice. If the user
+ * declines a loss of data, the action stays there.
+ */
+export async function undoAction(session: Session, action: UndoableAction): Promise<void> {
+  if (action.operation) {
+    const { confirmDataLoss } = await import('./objects/confirm-data-loss')
+    const question = { title: 'Undo, and delete data?', submitLabel: 'Undo and delete' }
+    if ((await confirmDataLoss(session, action.operation(), question)) === 'declined') return
+  }
   if (!undoHistoryStore(session).getState().actions.includes(action)) return
   removeAction(session, action)
   undoHistoryStore(session).setState({ hasUndone: true })
@@ -134,24 +159,37 @@ export function undoAction(session: Session, action: UndoableAction): void {
 }
 
 /**
- * Undoes the latest action. If that is irreversible, this only shows the reason and offers to go
- * back to before it; a second call then undoes the action before it.
+ * Undoes the latest action. If that is irreversible or has no Undo, this only says so, and a second
+ * call undoes the action before it. Nothing is undone while a failed Apply is the latest action.
  */
 export function undoLatest(session: Session): void {
-  const latest = undoHistoryStore(session).getState().actions.at(-1)
-  if (isUndoable(latest)) {
-    undoAction(session, latest)
-    return
+  const { page, lab } = session
+  const store = undoHistoryStore(session)
+  const { actions, done, isOutdated, hasUndone, pendingCount } = store.getState()
+  const latest = actions.at(-1)
+  const hasLaterAction = done && (lab.get()?.report?.action ?? 0) > done.action
+  if (isOutdated && applyFailureStore(session).getState().failure) {
+    notify(page, "Apply failed, so there's nothing to undo.")
+  } else if (pendingCount && !hasUndone) {
+    notify(page, "Your last action hasn't ended yet.")
+  } else if (!latest) {
+    notify(page, 'Nothing to undo')
+  } else if (!isUndoable(latest)) {
+    passIrreversible(session, latest)
+  } else if (isOutdated || hasLaterAction) {
+    notify(page, `Your last action has no Undo. Undo again to ${latest.undoes}.`)
+    store.setState({ isOutdated: false, done: undefined })
+  } else {
+    void undoAction(session, latest)
   }
-  if (!latest) {
-    notify(session.page, 'Nothing to undo')
-    return
-  }
-  removeAction(session, latest)
-  const older = undoHistoryStore(session).getState().actions.at(-1)
-  const next = isUndoable(older) ? ` Undo again to ${older.undoes}.` : ''
-  notify(session.page, `${latest.final.why}${next}`)
-  undoHistoryStore(session).setState({ past: latest.final, done: undefined })
+}
+
+/** Shows why an action can't be undone, offers to go back to before it, and removes it from the history. */
+function passIrreversible(session: Session, action: IrreversibleAction): void {
+  removeAction(session, action)
+  const older = latestUndoable(session)
+  notify(session.page, `${action.final.why}${older ? ` Undo again to ${older.undoes}.` : ''}`)
+  undoHistoryStore(session).setState({ past: action.final, isOutdated: false, done: undefined })
 }
 
 /** Selects the action that the Undo button reverses. Undefined if it has none. */

@@ -5,6 +5,7 @@ import { Button } from '../base/controls/button'
 import { MenuButton } from '../base/controls/menu-button'
 import { Tip } from '../base/controls/tip'
 import { useIsSlow } from '../base/loading/use-is-slow'
+import { actionDialogStore } from '../commands/dialog-state'
 import { reviewStore } from '../commands/review/review-state'
 import { supported, supports } from '../session/capabilities'
 import { useBeat } from '../session/engine/auto-state'
@@ -193,6 +194,8 @@ function Progress({ busy, onCancel }: { readonly busy: Busy; onCancel(): void })
   const isInReview = reviewStore.use((state) => state.review !== undefined)
   const isHeld = useBeat() !== undefined
   const isSlow = useIsSlow(true)
+  const isAsking = actionDialogStore.use(({ dialog }) => dialog?.kind === 'deletion')
+  if (isAsking) return null
   const { action, done, total } = busy
   let text = 'Waiting for the API server…'
   if (action === 'build') text = 'Building the image…'

@@ -38,7 +38,6 @@ import { documentsTouched, selectedSpan } from './text/documents'
 import type { TextEditor } from './text/text-editor'
 import { textKind } from './text/text-kind'
 
-const DeleteDialog = lazyComponent(() => import('./run/delete-dialog'))
 const Differences = lazyComponent(() => import('./diff/differences'))
 const ChartTree = lazyComponent(() => import('./chart/chart-tree'))
 const ChartPanel = lazyComponent(() => import('./chart/chart-panel'))
@@ -220,15 +219,6 @@ export function EditorPanel({ isInFront }: { readonly isInFront: boolean }) {
           }}
         />
       )}
-      <Suspense>
-        {runs.deletion && (
-          <DeleteDialog
-            targets={runs.deletion.targets}
-            onConfirm={runs.confirmDeletion}
-            onDone={runs.cancelDeletion}
-          />
-        )}
-      </Suspense>
       <Suspense>
         {previews && (
           <Differences

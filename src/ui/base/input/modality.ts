@@ -4,15 +4,18 @@
  */
 let byPointer = false
 let wasLastInputPointer = false
+let wasLastInputTouch = false
 
 /** Starts the tracking, once for the document. */
 export function trackModality(): void {
-  const onPointerDown = () => {
+  const onPointerDown = ({ pointerType }: PointerEvent) => {
     wasLastInputPointer = true
+    wasLastInputTouch = pointerType === 'touch' || pointerType === 'pen'
     byPointer = true
   }
   const onKeyDown = () => {
     wasLastInputPointer = false
+    wasLastInputTouch = false
   }
   const onFocus = () => {
     byPointer = wasLastInputPointer
@@ -24,4 +27,9 @@ export function trackModality(): void {
 
 export function isFocusedByPointer(): boolean {
   return byPointer
+}
+
+/** Whether the latest input was a tap. Focusing a text field would then open the on-screen keyboard. */
+export function isUsingTouch(): boolean {
+  return wasLastInputTouch
 }

@@ -3,7 +3,7 @@ import type { Deployment } from '../../../api/generated/apps-v1'
 import { NumberInput } from '../../base/controls/fields'
 import { useSession } from '../../session/owners/contexts'
 import { autoscale } from '../workloads/autoscale'
-import { objectOf, type Workload } from '../workloads/workload'
+import { objectOf, shownName, type Workload } from '../workloads/workload'
 import { PromptDialog } from './prompt-dialog'
 
 const REPLICAS_MAX = 10_000
@@ -22,7 +22,7 @@ export function AutoscaleDialog({ workload }: { readonly workload: Workload }) {
   )
   return (
     <PromptDialog
-      title={`Autoscale ${workload.kind} ${workload.name}`}
+      title={`Autoscale ${workload.kind} ${shownName(session, workload)}`}
       submitLabel={`Autoscale ${workload.name}`}
       disabled={min > max}
       onSubmit={() => void autoscale(session, workload, { min, max, cpuPercent })}

@@ -10,10 +10,11 @@ import { type ActionDialog, actionDialogStore } from '../dialog-state'
 import { addWorker, slowDown } from '../machines/machine-commands'
 import { autoscalerOf } from '../workloads/autoscale'
 import { scaleTo } from '../workloads/scale'
-import { replicasOf, type Workload } from '../workloads/workload'
+import { replicasOf, shownName, type Workload } from '../workloads/workload'
 import { AutoscaleDialog } from './autoscale-dialog'
 import { BuildImageDialog } from './build-image-dialog'
 import { AddCallDialog, LinesToCopyDialog } from './call-dialogs'
+import { DeletionDialog } from './deletion-dialog'
 import { DescribeImageDialog } from './describe-image-dialog'
 import { ExpandDialog } from './expand-dialog'
 import { PromptDialog } from './prompt-dialog'
@@ -56,6 +57,8 @@ export function ActionDialogs({ onReset }: { onReset(): void }) {
       return <ForbiddenDialog message={dialog.message} />
     case 'reset':
       return <ResetDialog onReset={onReset} />
+    case 'deletion':
+      return <DeletionDialog {...dialog} />
     case 'confirm':
       return <ConfirmDialog {...dialog} />
   }
@@ -97,7 +100,7 @@ function ScaleDialog({ workload }: { readonly workload: Workload }) {
   const [replicas, setReplicas] = useState(before)
   return (
     <PromptDialog
-      title={`Scale ${workload.kind} ${workload.name}`}
+      title={`Scale ${workload.kind} ${shownName(session, workload)}`}
       submitLabel={`Scale ${workload.name}`}
       onSubmit={() => void scaleTo(session, workload, replicas)}
     >

@@ -8,7 +8,8 @@ import {
   parseQuantity,
 } from '../../../api/machinery/quantity'
 import { TextField } from '../../base/controls/fields'
-import { subjectOf } from '../../session/objects/object-path'
+import { namespaceSuffix } from '../../session/objects/listed-objects'
+import { pathOf, subjectOf } from '../../session/objects/object-path'
 import { useSession } from '../../session/owners/contexts'
 import { type Session, timeOf } from '../../session/owners/session'
 import { inNamespace, kubectl } from '../kubectl'
@@ -24,7 +25,7 @@ export function ExpandDialog({ claim }: { readonly claim: PersistentVolumeClaim 
   const isLarger = parsed.ok && compareQuantity(parsed.quantity, present) > 0
   return (
     <PromptDialog
-      title={`Expand claim ${claim.metadata.name}`}
+      title={`Expand claim ${claim.metadata.name}${namespaceSuffix(session.cluster, pathOf(claim))}`}
       submitLabel="Expand"
       disabled={!isLarger}
       onSubmit={() => void expandClaim(session, claim, size.trim())}

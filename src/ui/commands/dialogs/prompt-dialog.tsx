@@ -8,6 +8,7 @@ import { setDialog } from '../dialog-state'
 interface Props {
   readonly title: string
   readonly submitLabel: string
+  readonly submitTestId?: string
   readonly danger?: boolean
   readonly disabled?: boolean
   readonly children: ReactNode
@@ -25,6 +26,7 @@ interface Props {
 export function PromptDialog({
   title,
   submitLabel,
+  submitTestId,
   danger = false,
   disabled = false,
   children,
@@ -53,7 +55,7 @@ export function PromptDialog({
       className="enlarged p-5"
     >
       <form onSubmit={submit} onKeyDown={submitOnChoiceEnter} data-testid="action-dialog">
-        <Heading slot="title" className="mb-3 text-lg font-semibold">
+        <Heading slot="title" className="mb-3 text-lg font-semibold wrap-anywhere">
           {title}
         </Heading>
         {children}
@@ -75,6 +77,7 @@ export function PromptDialog({
             variant={danger ? 'danger' : 'primary'}
             className="h-9 px-4"
             disabled={disabled}
+            data-testid={submitTestId}
           >
             {submitLabel}
           </Button>

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup'
 import { useSession } from '../../session/owners/contexts'
 import { type Revision, readRevisions, rollBack } from '../workloads/rollout'
-import type { Workload } from '../workloads/workload'
+import { shownName, type Workload } from '../workloads/workload'
 import { PromptDialog } from './prompt-dialog'
 
 /**
@@ -27,7 +27,7 @@ export function RevisionsDialog({ workload }: { readonly workload: Workload }) {
   const current = revisions?.[0]?.number
   return (
     <PromptDialog
-      title={`Revisions of ${workload.name}`}
+      title={`Revisions of ${shownName(session, workload)}`}
       submitLabel={selected === undefined ? 'Roll back' : `Roll back to ${selected}`}
       disabled={selected === undefined || selected === current}
       onSubmit={() => void rollBack(session, workload, selected)}

@@ -3,7 +3,7 @@ import { RadioButtons, TextField } from '../../base/controls/fields'
 import { useCapability } from '../../session/capabilities'
 import { useSession } from '../../session/owners/contexts'
 import { containerImages, officialName, setImage, splitImage } from '../workloads/set-image'
-import type { Workload } from '../workloads/workload'
+import { shownName, type Workload } from '../workloads/workload'
 import { PromptDialog } from './prompt-dialog'
 
 const OFFERED_MAX = 7
@@ -50,7 +50,7 @@ export function SetImageDialog({ workload }: { readonly workload: Workload }) {
   const editImage = (next: string) => setTyped({ ...typed, [container]: next })
   return (
     <PromptDialog
-      title={`Set image of ${workload.name}`}
+      title={`Set image of ${shownName(session, workload)}`}
       submitLabel="Set image"
       disabled={image.trim() === '' || image === before}
       onSubmit={() => void setImage(session, workload, { container, image: image.trim() })}

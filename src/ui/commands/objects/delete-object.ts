@@ -1,10 +1,12 @@
 import { controllerOf, type KubeObject } from '../../../api/object'
+import { namespaceSuffix } from '../../session/objects/listed-objects'
 import { kindTitle } from '../../session/objects/object-path'
 import { type Session, timeOf } from '../../session/owners/session'
 import type { Subject } from '../../session/subject'
 import { kubectl } from '../kubectl'
 import { getApiObject } from '../requests'
-import { notifyDone } from '../undo-history'
+import { DATA_IS_GONE, notifyDone } from '../undo-history'
+import { confirmDataLoss } from './confirm-data-loss'
 import { objectArgs } from './object-args'
 import { recreateObject } from './recreate-object'
 
@@ -16,24 +18,30 @@ interface Deletion {
 }
 
 /**
- * Runs `kubectl delete`. Undo recreates the object, unless it had a controller or contained others.
+ * Runs `kubectl delete`, after a question if that destroys data. Undo recreates the object, unless it
+ * had a controller, contained others or held data.
  */
 export async function deleteObject(session: Session, deletion: Deletion): Promise<void> {
   const { path, subject, isForced } = deletion
-  const time = timeOf(session)
   const before = await getApiObject(session, path)
   if (!before) return
+  const name = before.kind === 'Pod' ? `Pod ${before.metadata.name}` : kindTitle(subject)
+  const title = name + namespaceSuffix(session.cluster, path)
+  const question = { title: `Delete ${title}?`, submitLabel: 'Delete' }
+  const consent = await confirmDataLoss(session, { deleted: [before] }, question)
+  if (consent === 'declined') return
+  const time = timeOf(session)
   const force = isForced ? ['--force'] : []
   // Don't wait for the deletion, so that the notice appears at once. The stage shows the object
   // terminating.
   const object = objectArgs(path, session.attachment !== undefined)
   const args = ['delete', ...object, ...force, '--wait=false']
   if (!(await kubectl(session, args))) return
-  const title = before.kind === 'Pod' ? `Pod ${before.metadata.name}` : kindTitle(subject)
   const text = `${isForced ? 'Force deleted' : 'Deleted'} ${title}.`
-  const why = irreversibleReason(before)
+  const why = irreversibleReason(before) ?? (consent === 'confirmed' ? DATA_IS_GONE : undefined)
   const undo = {
     undoes: `create ${title} again`,
+    operation: () => ({ written: [before] }),
     undo: () => undoDeletion(session, path, subject, before),
   }
   notifyDone(session, { text, subject, ...(why ? { final: { why, before: time } } : { undo }) })
@@ -57,7 +65,7 @@ async function undoDeletion(
   subject: Subject,
   before: KubeObject,
 ): Promise<void> {
-  const title = kindTitle(subject)
+  const title = kindTitle(subject) + namespaceSuffix(session.cluster, path)
   const failure = await recreateObject(session, path, before)
   const text = failure
     ? `Couldn't create ${title} again. ${failure}`

@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../../api/object'
+import { namespaceSuffix } from '../../session/objects/listed-objects'
 import { kindTitle, pathOf, subjectOf } from '../../session/objects/object-path'
 import type { Session } from '../../session/owners/session'
 import { setDialog } from '../dialog-state'
@@ -14,10 +15,11 @@ export function confirmRemoveFinalizer(session: Session, object: KubeObject, nam
     { op: 'remove', path },
   ])
   const target = objectArgs(pathOf(object), session.attachment !== undefined)
+  const title = kindTitle(subjectOf(object)) + namespaceSuffix(session.cluster, pathOf(object))
   setDialog(session.page, {
     kind: 'confirm',
     title: `Remove the finalizer ${name}?`,
-    text: `The cleanup that it stands for is skipped. Without finalizers, ${kindTitle(subjectOf(object))} is deleted. You can't undo this.`,
+    text: `The cleanup that it stands for is skipped. Without finalizers, ${title} is deleted. You can't undo this.`,
     submitLabel: 'Remove finalizer',
     run: () => void kubectl(session, ['patch', ...target, '--type=json', '-p', patch]),
   })

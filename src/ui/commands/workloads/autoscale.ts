@@ -6,8 +6,16 @@ import { type Session, timeOf } from '../../session/owners/session'
 import { connectionTestStore } from '../../session/work/connection-test'
 import { openConnectionTest } from '../connection-test'
 import { kubectl } from '../kubectl'
+import { confirmDataLoss } from '../objects/confirm-data-loss'
 import { notifyDone } from '../undo-history'
-import { kubectlName, objectOf, type Workload, workloadArgs, workloadAt } from './workload'
+import {
+  kubectlName,
+  objectOf,
+  shownName,
+  type Workload,
+  workloadArgs,
+  workloadAt,
+} from './workload'
 
 export interface AutoscaleSettings {
   readonly min: number
@@ -21,6 +29,15 @@ export async function autoscale(
   workload: Workload,
   { min, max, cpuPercent }: AutoscaleSettings,
 ): Promise<void> {
+  const { kind, name, namespace } = workload
+  const autoscaler = {
+    apiVersion: 'autoscaling/v2',
+    kind: 'HorizontalPodAutoscaler',
+    metadata: { name, namespace },
+    spec: { scaleTargetRef: { kind, name }, minReplicas: min, maxReplicas: max },
+  }
+  const question = { title: `Autoscale ${shownName(session, workload)}?`, submitLabel: 'Autoscale' }
+  if ((await confirmDataLoss(session, { written: [autoscaler] }, question)) === 'declined') return
   const before = timeOf(session)
   const flags = [`--min=${min}`, `--max=${max}`, `--cpu=${cpuPercent}%`]
   if (!(await kubectl(session, ['autoscale', ...workloadArgs(workload), ...flags]))) return

@@ -8,7 +8,7 @@ import { notify } from '../../session/view/ui-state'
 import { kubectl } from '../kubectl'
 import { getApiObject, patchApiObject, replaceField, sendApiRequest } from '../requests'
 import { notifyDone } from '../undo-history'
-import { kubectlName, objectOf, type Workload, workloadArgs } from './workload'
+import { kubectlName, objectOf, shownName, type Workload, workloadArgs } from './workload'
 
 type Templated = KubeObject & { readonly spec?: { readonly template?: unknown } }
 
@@ -20,14 +20,14 @@ export async function changeTemplate(
   workload: Workload,
   change: { readonly text: string; apply(path: string): Promise<boolean> },
 ): Promise<void> {
-  const { path, subject, name } = workload
+  const { path, subject } = workload
   const before = (await getApiObject(session, path)) as Templated | undefined
   if (!before || !(await change.apply(path))) return
   notifyDone(session, {
     text: change.text,
     subject,
     undo: {
-      undoes: `restore the previous template of ${name}`,
+      undoes: `restore the previous template of ${shownName(session, workload)}`,
       undo: async () => {
         const value = before.spec?.template
         if (!(await replaceField(session, path, { field: '/spec/template', value }))) return
@@ -69,7 +69,7 @@ export async function setPaused(
     text: text(paused),
     subject,
     undo: {
-      undoes: `${paused ? 'resume' : isRollout ? 'pause' : 'suspend'} ${workload.name}`,
+      undoes: `${paused ? 'resume' : isRollout ? 'pause' : 'suspend'} ${shownName(session, workload)}`,
       undo: async () => {
         if (await apply(!paused)) notifyDone(session, { text: text(!paused), subject })
       },

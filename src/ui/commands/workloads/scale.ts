@@ -1,16 +1,21 @@
 // Changes a workload's replicas, or a bound of its autoscaler.
+import type { KubeObject } from '../../../api/object'
+import { capitalize } from '../../base/words'
 import {
   askedCountsStore,
   type Count,
   countKey,
   lastCountStore,
 } from '../../kinds/workloads/counts'
-import { subjectOf } from '../../session/objects/object-path'
-import type { Session } from '../../session/owners/session'
+import { findListed, namespaceSuffix } from '../../session/objects/listed-objects'
+import { pathOf, subjectOf } from '../../session/objects/object-path'
+import { type Session, timeOf } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
 import { notify } from '../../session/view/ui-state'
 import { inNamespace, kubectl } from '../kubectl'
-import { notifyDone, undoHistoryStore } from '../undo-history'
+import { confirmDataLoss } from '../objects/confirm-data-loss'
+import type { Operation } from '../objects/data-loss'
+import { DATA_IS_GONE, type Irreversibility, notifyDone, undoHistoryStore } from '../undo-history'
 import { objectOf, replicasOf, type Workload } from './workload'
 
 /** Steps that follow each other within this time share one Undo. */
@@ -25,6 +30,13 @@ interface Burst {
   /** When the last command ended. Undefined while one waits or runs. */
   endedMs?: number | undefined
   notice?: number | undefined
+  final?: Written['final']
+}
+
+interface Written {
+  readonly value: number
+  /** Undefined unless the new count has deleted data. */
+  readonly final: Irreversibility | undefined
 }
 
 /** The latest burst of each count, by the object's UID and the field. */
@@ -33,7 +45,8 @@ const burstsOf = perSession(() => new Map<string, Burst>())
 /** Runs `kubectl scale`, with an Undo that restores the previous replica count. */
 export async function scaleTo(session: Session, workload: Workload, to: number): Promise<void> {
   const count = replicasCount(session, workload)
-  if (await write(session, count, to)) report(session, count, to)
+  const written = await confirmAndWrite(session, count, to)
+  if (written) report(session, count, written)
 }
 
 export function replicasCount(session: Session, workload: Workload): Count {
@@ -74,11 +87,13 @@ export function stepCount(session: Session, count: Count, { step = 1, waitMs = 0
 async function send(session: Session, burst: Burst): Promise<boolean> {
   const { before, wanted } = burst
   burst.isSending = true
-  if (!(await write(session, before, wanted))) return false
+  const written = await confirmAndWrite(session, before, wanted)
+  if (!written) return false
+  burst.final ??= written.final
   undoHistoryStore(session).setState(({ actions }) => ({
     actions: actions.filter(({ notice }) => notice !== burst.notice),
   }))
-  burst.notice = report(session, before, wanted)
+  burst.notice = report(session, before, { value: wanted, final: burst.final })
   if (burst.wanted === wanted) {
     Object.assign(burst, { isSending: false, endedMs: performance.now() })
     return true
@@ -93,6 +108,34 @@ function showPending(session: Session, { before, wanted }: Burst): void {
   if (!session.attachment) notify(session.page, `Asking for ${before.field}: ${wanted}…`)
 }
 
+/** Returns undefined if the user declines a loss of data, or the command fails. */
+async function confirmAndWrite(
+  session: Session,
+  count: Count,
+  value: number,
+): Promise<Written | undefined> {
+  const question = {
+    title: `${capitalize(changeText(session, count, value))}?`,
+    submitLabel: 'Scale and delete',
+  }
+  const consent = await confirmDataLoss(session, operationOf(session, count, value), question)
+  if (consent === 'declined') return void notify(session.page, 'Canceled. Nothing was changed.')
+  const before = timeOf(session)
+  if (!(await write(session, count, value))) return undefined
+  return { value, final: consent === 'confirmed' ? { why: DATA_IS_GONE, before } : undefined }
+}
+
+function operationOf({ cluster }: Session, { object, field }: Count, value: number): Operation {
+  const live: KubeObject & { readonly spec?: object } = findListed(cluster, object) ?? object
+  return { written: [{ ...live, spec: { ...live.spec, [field]: value } } as KubeObject] }
+}
+
+/** Returns `scale web to 3`, or `set minReplicas of web to 3`. */
+function changeText({ cluster }: Session, { object, field }: Count, value: number): string {
+  const name = object.metadata.name + namespaceSuffix(cluster, pathOf(object))
+  return `${field === 'replicas' ? 'scale' : `set ${field} of`} ${name} to ${value}`
+}
+
 function write(session: Session, { object, field }: Count, value: number): Promise<boolean> {
   const { name, namespace = '' } = object.metadata
   const target = [`${object.kind?.toLowerCase()}/${name}`, ...inNamespace(namespace)]
@@ -102,24 +145,25 @@ function write(session: Session, { object, field }: Count, value: number): Promi
 }
 
 /** Returns the id of the notice. */
-function report(session: Session, before: Count, value: number): number | undefined {
+function report(session: Session, before: Count, { value, final }: Written): number | undefined {
   const { object, field } = before
   const { kind = '', apiVersion = '', metadata } = object
   const subject = subjectOf(object)
   const type = [kind.toLowerCase(), ...apiVersion.split('/').slice(0, -1)].join('.')
-  const [verb, done] =
-    field === 'replicas' ? ['scale', 'scaled'] : [`set ${field} of`, `${field} set`]
+  const done = field === 'replicas' ? 'scaled' : `${field} set`
   const text = `${type}/${metadata.name} ${done}`
   const undo = {
-    undoes: `${verb} ${metadata.name} to ${before.value}`,
+    undoes: changeText(session, before, before.value),
+    operation: () => operationOf(session, before, before.value),
     async undo() {
       if (!(await write(session, before, before.value))) return
       notifyDone(session, { text: `${text} back to ${before.value}`, subject })
     },
   }
   notifyDone(session, {
-    text: `${text} to ${value}`,
+    text: `${text} to ${value}${final ? '.' : ''}`,
     subject,
+    final,
     ...(value !== before.value && { undo }),
   })
   const notice = undoHistoryStore(session).getState().done?.notice

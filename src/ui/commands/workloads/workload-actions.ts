@@ -21,7 +21,7 @@ import { autoscalerOf } from './autoscale'
 import { addCallActions } from './call-actions'
 import { restartRollout, rollBack, rollbackBlockedReason, runNow, setPaused } from './rollout'
 import { replicasCount, stepCount } from './scale'
-import { objectOf, replicasOf, type Workload } from './workload'
+import { objectOf, replicasOf, shownName, type Workload } from './workload'
 
 const ROLLOUT_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet']
 
@@ -41,7 +41,7 @@ export function workloadActions(session: Session, workload: Workload): readonly 
 }
 
 function scaleActions(session: Session, workload: Workload, replicas: number): ObjectAction[] {
-  const { name } = workload
+  const name = shownName(session, workload)
   const fewer = Math.max(0, replicas - 1)
   return [
     {
@@ -80,7 +80,7 @@ function scaleActions(session: Session, workload: Workload, replicas: number): O
 }
 
 function rolloutActions(session: Session, workload: Workload): ObjectAction[] {
-  const { name } = workload
+  const name = shownName(session, workload)
   const rollbackBlocked = rollbackBlockedReason(session, workload)
   // During a rollout, Roll back replaces Restart as the primary action.
   const isInProgress =
@@ -143,7 +143,7 @@ function pauseActions(session: Session, workload: Workload): ObjectAction[] {
   const actions: ObjectAction[] = [
     {
       id: isStopped ? 'resume' : 'pause',
-      label: `${labels[isStopped ? 1 : 0]} ${workload.name}`,
+      label: `${labels[isStopped ? 1 : 0]} ${shownName(session, workload)}`,
       icon: isStopped ? CirclePlay : CirclePause,
       section: 'scale',
       run: () => void setPaused(session, workload, !isStopped),
@@ -152,7 +152,7 @@ function pauseActions(session: Session, workload: Workload): ObjectAction[] {
   if (workload.kind !== 'CronJob') return actions
   const run: ObjectAction = {
     id: 'run-now',
-    label: `Run ${workload.name} now`,
+    label: `Run ${shownName(session, workload)} now`,
     icon: Play,
     section: 'scale',
     primary: true,

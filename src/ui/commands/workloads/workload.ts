@@ -1,6 +1,7 @@
 import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '../../../api/generated/apps-v1'
 import type { CronJob, Job } from '../../../api/generated/batch-v1'
 import { controllerOf, type KubeObject, splitKey } from '../../../api/object'
+import { namespaceSuffix } from '../../session/objects/listed-objects'
 import { partsOfPath, pathOfReference, subjectOfPath } from '../../session/objects/object-path'
 import type { ObjectTable } from '../../session/objects/table'
 import type { Session } from '../../session/owners/session'
@@ -50,6 +51,10 @@ export type WorkloadObject = Deployment | StatefulSet | DaemonSet | ReplicaSet |
 export function kubectlName({ kind, name }: Workload): string {
   return `${kind.toLowerCase()}.${GROUPS[kind]}/${name}`
 }
+
+/** A workload's name for a button or a dialog: `web`, or `web in prod` if two namespaces have one. */
+export const shownName = ({ cluster }: Session, { name, path }: Workload): string =>
+  name + namespaceSuffix(cluster, path)
 
 /** The kubectl arguments that identify a workload: `deployment/web -n shop`. */
 export function workloadArgs({ kind, namespace, name }: Workload): readonly string[] {

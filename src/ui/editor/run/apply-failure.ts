@@ -1,4 +1,5 @@
 import { type RefObject, useEffect, useEffectEvent } from 'react'
+import { isUsingTouch } from '../../base/input/modality'
 import { useSession } from '../../session/owners/contexts'
 import { useValue } from '../../session/sources/hooks'
 import { applyFailureStore } from '../../session/work/apply-failure'
@@ -52,6 +53,9 @@ export function useApplyFailure(
       if (range && !range.file && tabsStore(page).getState().active === tab)
         editor.current?.reveal({ first: range.startLine, last: range.startLine })
     }
+    // The user's next key is meant for the text. In particular, Ctrl+Z must take back a typo.
+    if (tabsStore(page).getState().active === tab && isFocusFree() && !isUsingTouch())
+      editor.current?.focus()
     // The messages shrink the editor, which Monaco measures at the end of the next frame.
     requestAnimationFrame(() => requestAnimationFrame(reveal))
     const show = async () => {
@@ -63,4 +67,10 @@ export function useApplyFailure(
     applyFailureStore(session).setState({ failure })
     return () => applyFailureStore(session).setState({ failure: undefined })
   }, [latest, tab])
+}
+
+/** Whether the focus is nowhere or on one of the editor's buttons, so that the user isn't working elsewhere. */
+function isFocusFree(): boolean {
+  const focused = document.activeElement
+  return !focused || focused === document.body || focused.matches('[data-testid="manifest"] button')
 }

@@ -1,6 +1,5 @@
 import { useId } from 'react'
 import { Button } from '../../base/controls/button'
-import { setDialog } from '../../commands/dialog-state'
 import { useCapability } from '../../session/capabilities'
 import { useRun, useSession } from '../../session/owners/contexts'
 import { lessonStore } from '../../session/teaching/open-lesson'
@@ -13,9 +12,9 @@ interface Props {
   onRecreate(path: string): void
 }
 
-/** Offers to delete an object and apply again. Says what is lost, and asks first if that is data. */
+/** Offers to delete an object and apply again. Says what is lost. */
 export default function RecreateButton({ path, onRecreate }: Props) {
-  const { cluster, page } = useSession()
+  const { cluster } = useSession()
   const lossId = useId()
   const isSimulated = useCapability('directWrites')
   const isPast = useRun((run) => run.isRewind)
@@ -23,25 +22,19 @@ export default function RecreateButton({ path, onRecreate }: Props) {
   const isChallenge = lessonStore.use(({ open }) => open?.lesson.isChallenge)
   const recreation = planRecreation(cluster, path)
   if (!recreation || !isSimulated || isPast || isHidden || isChallenge) return null
-  const press = () => {
-    // A claim may have been bound since the last render.
-    const { kind, name, loss, losesData } = planRecreation(cluster, path) ?? recreation
-    if (!losesData) return onRecreate(path)
-    setDialog(page, {
-      kind: 'confirm',
-      title: `Delete ${kind} ${name}, and apply again?`,
-      text: `${loss} You can't undo this.`,
-      submitLabel: 'Delete and apply',
-      run: () => onRecreate(path),
-    })
-  }
+  const { kind, title, effects, losses } = recreation
   return (
     <div className="my-1 flex flex-wrap items-center gap-x-2 gap-y-1 text-xs text-muted">
-      <Button className="h-7 px-2 text-xs" aria-describedby={lossId} onClick={press}>
-        Delete and apply{recreation.losesData && '…'}
+      <Button
+        className="h-7 px-2 text-xs"
+        aria-describedby={lossId}
+        onClick={() => onRecreate(path)}
+      >
+        Delete and apply{losses.length > 0 && '…'}
       </Button>
       <span id={lossId} data-testid="recreation-loss">
-        Only a new {recreation.kind} can have this change. {recreation.loss}
+        Only a new {kind} can have this change. This deletes {title}.{' '}
+        {[...losses, effects].join(' ')}
       </span>
     </div>
   )

@@ -1,7 +1,8 @@
-import { beforeAll, expect, it } from 'vitest'
+import { beforeAll, expect, it, vi } from 'vitest'
 import { renderPage, type TestPage } from '../../../testing/page/page'
 import { shellHistoryStore } from '../../commands/shell/shell-history'
 import { setExercise } from '../../session/teaching/spoilers'
+import { shownEditorStore } from '../shown-editor'
 
 let page: TestPage
 beforeAll(async () => {
@@ -63,13 +64,50 @@ ${pod('reader', 'volumes: [{name: v, persistentVolumeClaim: {claimName: rows}}]'
   await page.untilReady('reader', 1)
   await applyRefused(app('ReadWriteOncePod'))
   await page.click(await page.shows(() => page.role('button', 'Delete and apply…')))
-  await page.shows(() => expect(document.body.textContent).toContain("reader. You can't undo"))
+  await page.until(() =>
+    expect(page.text('action-dialog')).toContain('each pod that uses it: reader'),
+  )
+  expect(page.text('data-loss')).toBe("The data of claim rows is lost. You can't undo this.")
   expect(page.text('recreation-loss')).toContain('The data of claim rows is lost.')
   await page.advance('5s')
   expect(livePod('reader')?.metadata).not.toHaveProperty('deletionTimestamp')
   await page.click(page.role('button', 'Delete and apply'))
   await untilCreated('rows')
   await untilCreated('reader')
+  expect(page.has('undo')).toBe(false)
+})
+
+it('deletes nothing if the edited text, or its new object, would be refused', async () => {
+  const uid = () => page.session.cluster.persistentVolumeClaims.get('default/kept')?.metadata.uid
+  const claim = (spec: string) =>
+    `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: kept}, ${spec}}`
+  const changed = claimSpec('ReadWriteOncePod')
+  await page.apply(claim(claimSpec()))
+  await untilCreated('kept')
+  const limit = 'kubectl create quota disks --hard=requests.storage=3Gi'
+  await page.command({ type: 'typeLine', session: 'a', line: limit })
+  await page.advance('10s')
+  const before = uid()
+  for (const [text, error] of [
+    [claim(changed.replace('accessModes', 'acessModes')), 'unknown field'],
+    [claim(changed.replace('1Gi', '9Gi')), 'exceeded quota'],
+    [`kind: Secret\n---\n${claim(changed)}`, 'apiVersion'],
+    [settings('data: {}').replace('settings', 'other'), 'no longer changes'],
+  ] as const) {
+    await applyRefused(claim(changed))
+    await page.shows(() => expect(buttons()).toHaveLength(1))
+    // In a browser, an edit of another line leaves the refusal and its button in place.
+    const { editor } = shownEditorStore(page.owner).getState().shown!
+    vi.spyOn(editor, 'text').mockReturnValueOnce(text)
+    await page.click(buttons()[0]!)
+    await page.until(() => expect(page.text('messages')).toContain('Nothing was deleted'))
+    expect(page.text('messages')).toContain(error)
+    expect(uid()).toBe(before)
+  }
+  // The quota is full, but the old claim will leave room for the new one.
+  await applyRefused(claim(changed))
+  await page.click(await page.shows(() => page.role('button', 'Delete and apply')))
+  await page.until(() => expect(uid()).not.toBe(before))
 })
 
 it('creates a pod again, but not in an exercise', async () => {

@@ -13,7 +13,7 @@ import { sessionFixture } from '../../session/owners/session-fixture'
 import { lastApplyOf } from '../../session/work/last-apply'
 import { readApp } from '../app/read-app'
 import type { LineSpan } from '../text/text-editor'
-import { fetchLiveObjects, previewDeletion } from './deletion'
+import { fetchLiveObjects } from './deletion'
 import type { ManifestAction } from './manifest-command'
 import { summarizeMessages } from './message-list'
 import { parseManifestObjects } from './objects'
@@ -140,10 +140,7 @@ describe('the editor', () => {
     const { outcomes, messages } = await run('delete-preview', text)
     expect(messages.map(({ text: one }) => one)).toContain('configmap/never not found')
     const deleted = await fetchLiveObjects(session, outcomes)
-    expect(previewDeletion(session, outcomes, deleted)).toEqual([
-      { name: 'configmap/gone', exists: true, dependents: [] },
-      { name: 'configmap/never', exists: false, dependents: [] },
-    ])
+    expect([...deleted.keys()]).toEqual(['/api/v1/namespaces/default/configmaps/gone'])
     expect(await stored('gone')).toEqual({ a: 'x' })
     expect(await runForMessages('delete', text, { deleted })).toEqual([
       'configmap/gone deleted',

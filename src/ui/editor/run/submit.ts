@@ -6,7 +6,7 @@ import type { Note } from '../../commands/manifest/find-notes'
 import { usedDefinitions } from '../../commands/manifest/new-definitions'
 import type { TextRange } from '../../commands/manifest/parse-manifest'
 import { subjectOfPath } from '../../session/objects/object-path'
-import type { Session } from '../../session/owners/session'
+import { type Session, timeOf } from '../../session/owners/session'
 import { arrangementStore } from '../../session/view/arrangement-state'
 import { notify } from '../../session/view/ui-state'
 import { type ManifestAction, type ManifestSource, runManifest } from './manifest-command'
@@ -28,6 +28,10 @@ export interface SubmitOptions extends Omit<Plan, 'sources'> {
   readonly action: ManifestAction
   /** The live objects that a delete will remove, by API path, so that Undo can recreate them. */
   readonly deleted?: ReadonlyMap<string, KubeObject>
+  /** The sentence that says why the action can't be undone. Undefined if the caller knows no reason. */
+  readonly whyFinal?: string | undefined
+  /** The virtual time before the action's first command. Defaults to the present. */
+  readonly startedAt?: number
   /** Whether the user steps through the action in the Explain panel, so that the clock stays paused. */
   readonly isFollowed?: boolean
   readonly signal: AbortSignal
@@ -54,6 +58,8 @@ export interface Submission {
   /** The objects that the API server accepted. */
   readonly accepted: readonly LocatedObject[]
   readonly outcomes: readonly ObjectOutcome[]
+  /** The API paths of the objects that were refused only for immutable fields. */
+  readonly immutablePaths: readonly string[]
 }
 
 /**
@@ -61,7 +67,7 @@ export interface Submission {
  * the remaining objects are left unchanged.
  */
 export async function submit(session: Session, options: SubmitOptions): Promise<Submission> {
-  const { action, objects, signal } = options
+  const { action, objects, signal, startedAt = timeOf(session) } = options
   if (action === 'apply') arrangementStore(session.page).getState().endPreview()
   const manifest = { ...options.manifest, newDefinitions: newDefinitions(session, objects) }
   const {
@@ -80,7 +86,8 @@ export async function submit(session: Session, options: SubmitOptions): Promise<
   )
   const succeeded = outcomes.filter(({ operation }) => operation !== undefined)
   const failed = outcomes.filter(({ failure }) => failure)
-  if (action === 'apply' || action === 'delete') notifyChanges(session, options, succeeded)
+  if (action === 'apply' || action === 'delete')
+    notifyChanges(session, { ...options, startedAt }, succeeded)
   const unchanged = succeeded.filter(({ operation }) => operation === 'unchanged')
   if (action === 'apply' && unchanged[0] && unchanged.length === options.objects.length)
     notify(
@@ -125,6 +132,7 @@ export async function submit(session: Session, options: SubmitOptions): Promise<
     previews: succeeded.flatMap((outcome) => previewOf(outcome, objects)),
     accepted: succeeded.flatMap(({ index }) => objects[index] ?? []),
     outcomes,
+    immutablePaths: problems.flatMap(({ immutablePath }) => immutablePath ?? []),
   }
 }
 
@@ -226,7 +234,7 @@ const NAMED_CHANGES_MAX = 3
 /** Notifies the user of the objects that changed, and offers Undo. */
 function notifyChanges(
   session: Session,
-  { action, deleted }: SubmitOptions,
+  { action, deleted, whyFinal, startedAt }: SubmitOptions & { readonly startedAt: number },
   done: readonly ObjectOutcome[],
 ): void {
   const changed = done.filter(({ operation }) => operation !== 'unchanged')
@@ -239,6 +247,8 @@ function notifyChanges(
   notifyApiWrite(session, {
     text: `${named.join(', ')}${more}`,
     undoes: action === 'apply' ? 'undo the last Apply' : 'create them again',
+    whyFinal,
+    startedAt,
     changes: changed.map(({ name = '', path = '', before, after }) => ({
       name,
       before: before ?? deleted?.get(path),

@@ -4,10 +4,11 @@ import { setDialog } from '../../commands/dialog-state'
 import type { Note } from '../../commands/manifest/find-notes'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { followNextInput } from '../../commands/story'
+import { DATA_IS_GONE, outdateUndo } from '../../commands/undo-history'
 import { supports } from '../../session/capabilities'
 import { usePage, useSession } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
-import type { Session } from '../../session/owners/session'
+import { type Session, timeOf } from '../../session/owners/session'
 import { storyStore } from '../../session/teaching/story-state'
 import { announce } from '../../session/view/announce'
 import { notify } from '../../session/view/ui-state'
@@ -24,32 +25,34 @@ import { selectedSpan } from '../text/documents'
 import type { TextEditor } from '../text/text-editor'
 import { KIND_NEEDS, textKind } from '../text/text-kind'
 import { buildImage, suggestedImageName } from './build'
-import { type DeletionTarget, fetchLiveObjects, previewDeletion } from './deletion'
 import { visitExample } from './example-visitors'
 import { openLessonTab, testLessonTab } from './lesson'
 import { type Message, needsAttention } from './message'
 import { parseManifestObjects, syntaxMessages } from './objects'
-import { noteMessages, type Plan, type Preview, type SubmitOptions, submit } from './submit'
+import {
+  noteMessages,
+  type Plan,
+  type Preview,
+  type Submission,
+  type SubmitOptions,
+  submit,
+} from './submit'
 import { type Busy, type RunAction, useExclusiveRun } from './use-exclusive-run'
 import { type Outcomes, outcomeKeyOf, type SetOutcome, useOutcomes } from './use-outcomes'
 
-interface ActionInput extends Plan, Pick<SubmitOptions, 'deleted' | 'isFollowed'> {
+interface ActionInput
+  extends Plan,
+    Pick<SubmitOptions, 'deleted' | 'isFollowed' | 'whyFinal' | 'startedAt'> {
   /** The key of the action's outcome. */
   readonly tab: string
   /** The name of the tab, or the directory of its app. */
   readonly name: string
 }
 
-interface PendingDeletion extends ActionInput {
-  readonly targets: readonly DeletionTarget[]
-}
-
 export interface Runs {
   readonly client: ManifestClient
   readonly busy?: Busy
   readonly outcomes: Outcomes
-  /** A delete that is waiting for the user's confirmation. Undefined if there is none. */
-  readonly deletion?: PendingDeletion
   /**
    * Starts an action on the active tab. For a Dockerfile, every action prompts for an image name
    * and builds the image. For a lesson, it runs the bot. A script runs as a controller.
@@ -62,8 +65,6 @@ export interface Runs {
   ): void
   format(): void
   openLesson(): void
-  confirmDeletion(): void
-  cancelDeletion(): void
   cancel(): void
   dismiss(tab: string): void
 }
@@ -81,7 +82,6 @@ export function useRuns(
   const client = useManifestClient()
   const { busy, setBusy, runExclusive, cancel } = useExclusiveRun()
   const [outcomes, setOutcome] = useOutcomes(editor)
-  const [deletion, setDeletion] = useState<PendingDeletion>()
 
   // A remedy applies again in the terminal, which outdates the editor's errors.
   const clearOutdated = useEffectEvent(() => {
@@ -103,7 +103,7 @@ export function useRuns(
     const messages = await reviewed(client, work, submitted.messages)
     if (action === 'apply') void visitExample(session, tab, outcomes)
     const notes = action === 'apply' ? noteMessages(await notesOn(work, accepted)) : []
-    const failure = action === 'apply' ? failureText(messages, work) : undefined
+    const failure = action === 'apply' ? failureText(messages, { ...work, accepted }) : undefined
     setOutcome(tab, [...messages, ...notes], action === 'dry-run' ? { previews } : { failure })
     if (failure && !viewStore(page).getState().editorOpen) notify(page, failure, 'bad')
     if (action === 'apply' && accepted.length > 0 && !needsAttention([...messages, ...notes]))
@@ -149,14 +149,46 @@ export function useRuns(
     (done: number) =>
       setBusy({ action, done, total: objects.length })
 
-  /** Dry-runs the delete and, if any of the objects exist, opens the confirmation dialog. */
-  const previewDelete = async (input: ActionInput, signal: AbortSignal) => {
+  /** Dry-runs the delete and, if any of the objects exist, deletes them once the user confirms. */
+  const confirmAndDelete = async (input: ActionInput, signal: AbortSignal) => {
+    const { confirmDeletion, fetchLiveObjects } = await import('./deletion')
     const onProgress = progressOf('delete', input)
     const run = { ...input, action: 'delete-preview', signal, onProgress } as const
     const { messages, outcomes } = await submit(session, run)
     const deleted = await fetchLiveObjects(session, outcomes)
     if (signal.aborted || deleted.size === 0) return setOutcome(input.tab, messages)
-    setDeletion({ ...input, deleted, targets: previewDeletion(session, outcomes, deleted) })
+    const consent = await confirmDeletion(session, outcomes, deleted)
+    if (consent === 'declined' || signal.aborted) return
+    const whyFinal = consent === 'confirmed' ? DATA_IS_GONE : undefined
+    await send('delete', { ...input, deleted, whyFinal }, signal)
+  }
+
+  /** Applies, unless the user declines a loss of data. First deletes the object at the path `recreate`. */
+  const apply = async (input: ActionInput, signal: AbortSignal, recreate?: string) => {
+    const { persistentVolumeClaims, persistentVolumes } = session.cluster
+    const hasDisks = persistentVolumeClaims.all()[0] ?? persistentVolumes.all()[0]
+    const consent =
+      hasDisks &&
+      (await (await import('./deletion')).confirmApply(session, input.objects, recreate))
+    if (consent === 'declined' || signal.aborted) return
+    let whyFinal = consent === 'confirmed' ? DATA_IS_GONE : undefined
+    const startedAt = timeOf(session)
+    if (recreate) {
+      const { deleteBeforeApply } = await import('./recreation')
+      const onProgress = progressOf('apply', input)
+      const deletion = await deleteBeforeApply(session, recreate, { ...input, signal, onProgress })
+      if (!('deleted' in deletion)) {
+        const { messages } = deletion
+        return (
+          messages && setOutcome(input.tab, messages, { failure: failureText(messages, input) })
+        )
+      }
+      whyFinal = `Undo can't restore the old ${deletion.deleted}.`
+      setOutcome(input.tab, [])
+    }
+    await editorLinkOf(session).makeRoom.get()?.(input.objects.map(({ value }) => value))
+    if (input.isFollowed) await followNextInput(session)
+    await send('apply', { ...input, whyFinal, ...(recreate && { startedAt }) }, signal)
   }
 
   const build = (image: string) => {
@@ -195,7 +227,10 @@ export function useRuns(
   const start: Runs['start'] = (action, { follow = false, recreate } = {}) => {
     const currentTab = activeTab(tabsStore(page).getState())
     if (!supports(session, KIND_NEEDS[textKind(currentTab)])) return
-    if (action === 'apply') applyCountStore(session).setState((count) => count + 1)
+    if (action === 'apply') {
+      applyCountStore(session).setState((count) => count + 1)
+      outdateUndo(session)
+    }
     const { chart } = currentTab
     if (chart && action === 'apply') {
       void import('../chart/chart-actions').then(({ installChart }) => installChart(session, chart))
@@ -213,7 +248,8 @@ export function useRuns(
     }
     void runExclusive(action, async (signal) => {
       const tab = outcomeKeyOf(currentTab)
-      setOutcome(tab, [])
+      // The refusal and its button stay if the user declines to delete the object.
+      if (!recreate) setOutcome(tab, [])
       const plan = await planOf(currentTab)
       const name = currentTab.app ?? currentTab.name
       if ('messages' in plan) {
@@ -221,34 +257,19 @@ export function useRuns(
         return setOutcome(tab, plan.messages, { failure })
       }
       const input = { ...plan, tab, name, isFollowed: follow }
-      if (action === 'apply')
-        await editorLinkOf(session).makeRoom.get()?.(plan.objects.map(({ value }) => value))
-      if (recreate) {
-        const { deleteBeforeApply } = await import('./recreation')
-        if (!(await deleteBeforeApply(session, recreate, { ...plan, signal }))) return
-      }
-      if (follow) await followNextInput(session)
+      if (action === 'apply') return apply(input, signal, recreate)
       const asksFirst = action === 'delete' && supports(session, 'directWrites')
-      await (asksFirst ? previewDelete(input, signal) : send(action, input, signal))
+      await (asksFirst ? confirmAndDelete(input, signal) : send(action, input, signal))
     })
-  }
-
-  const confirmDeletion = () => {
-    if (!deletion) return
-    setDeletion(undefined)
-    void runExclusive('delete', (signal) => send('delete', deletion, signal))
   }
 
   return {
     client,
     busy,
     outcomes,
-    deletion,
     start,
     format: () => void format(page, editor.current, client, setOutcome),
     openLesson: () => void openLesson(page, setOutcome),
-    confirmDeletion,
-    cancelDeletion: () => setDeletion(undefined),
     cancel,
     dismiss: (tab) => setOutcome(tab, []),
   }
@@ -272,12 +293,13 @@ function uncoverStage(page: Page): void {
 /** Sums up an Apply for the narrator. Undefined if it had no error. */
 function failureText(
   messages: readonly Message[],
-  { name, objects = [] }: Pick<ActionInput, 'name'> & Partial<Plan>,
+  { name, objects = [], accepted = [] }: Pick<ActionInput, 'name'> & Partial<Plan & Submission>,
 ): string | undefined {
-  const errors = messages.filter(({ tone }) => tone === 'bad')
-  if (errors.length === 0) return undefined
-  const failed = errors.reduce((sum, { outcome, count = 1 }) => sum + (outcome ? count : 0), 0)
-  const share = failed > 0 && objects.length > 1 ? `${failed} of ${objects.length} objects in ` : ''
+  if (!messages.some(({ tone }) => tone === 'bad')) return undefined
+  // kubectl stops at some errors, so an object can be left out without an error of its own.
+  const total = new Set(objects).size
+  const isPartial = accepted.length > 0 && accepted.length < total
+  const share = isPartial ? `${total - accepted.length} of ${total} objects in ` : ''
   return `Apply failed for ${share}${name}.`
 }
 

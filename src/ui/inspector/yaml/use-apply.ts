@@ -3,9 +3,12 @@ import type { Status } from '../../../api/generated/meta-v1'
 import type { KubeObject } from '../../../api/object'
 import { notifyApiWrite } from '../../commands/api-changes'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
+import { APPLY_QUESTION, confirmDataLoss } from '../../commands/objects/confirm-data-loss'
 import { declinedResponse, sendAsUser } from '../../commands/requests'
+import { DATA_IS_GONE } from '../../commands/undo-history'
 import { partsOfPath } from '../../session/objects/object-path'
 import { useSession } from '../../session/owners/contexts'
+import { timeOf } from '../../session/owners/session'
 import { type Draft, draftsStore } from './drafts'
 import { errorMessagesOf, kubectlName, updateBody } from './yaml-text'
 
@@ -45,6 +48,15 @@ export function useApply(path: string, key: string): Apply {
       return
     }
     const request = { method: 'PUT', path, body: updateBody(edited, base) } as const
+    const written = {
+      ...edited,
+      apiVersion: base.apiVersion,
+      kind: base.kind,
+      metadata: base.metadata,
+    }
+    const consent = await confirmDataLoss(session, { written: [written] }, APPLY_QUESTION)
+    if (consent === 'declined') return setOutcome({ state: 'ready' })
+    const startedAt = timeOf(session)
     const response = await sendAsUser<KubeObject>(session, request, base)
     if (response === declinedResponse) return setOutcome({ state: 'ready' })
     if (response.status === 200 || response.status === 201) {
@@ -54,7 +66,8 @@ export function useApply(path: string, key: string): Apply {
       const name = kubectlName({ ...base, ...object }, partsOfPath(path)?.group ?? '')
       const undoes = `restore ${name}`
       const changes = [{ name, before: { ...object, ...base }, after: { ...base, ...object } }]
-      notifyApiWrite(session, { text: `${name} edited`, undoes, changes })
+      const whyFinal = consent === 'confirmed' ? DATA_IS_GONE : undefined
+      notifyApiWrite(session, { text: `${name} edited`, undoes, changes, startedAt, whyFinal })
       return
     }
     const status = response.body as Status | undefined

@@ -77,6 +77,7 @@ export function sessionFixture(initial: LabState, overrides: object = {}) {
     access: new MutableSource({}),
     listedKinds: new MutableSource([]),
     isListed: () => true,
+    async flush() {},
     close() {},
   }
   const parts = { page: emptyPage(), cluster, spec: defaultSpec, engine: {}, lab, ...overrides }
