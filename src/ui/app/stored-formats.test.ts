@@ -223,7 +223,7 @@ it('loads the editor tabs and the shell history saved by 50d60180', () => {
   )
 })
 
-it.each(['719c7fdf', 'fb58020e', '2caa2b19', '6043a78a', 'ddbf0ade0', '0d59c50be'])(
+it.each(['719c7fdf', 'fb58020e', '2caa2b19', '6043a78a', 'ddbf0ade0', '0d59c50be', 'a66e92f17'])(
   'loads the tabs saved by %s',
   (commit) => {
     const read = (file: string) =>

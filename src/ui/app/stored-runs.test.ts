@@ -91,6 +91,7 @@ describe.each([
   ['a workshop on minikube', '../../testing/stored/testdata/6043a78a', '56614a241731'],
   ['an updated workshop in a cloud', '../../testing/stored/testdata/ddbf0ade0', 'eb3c19d863ba'],
   ['a stopped scheduler', '../../testing/stored/testdata/0d59c50be', '94aba6e972cd'],
+  ['a namespace of a course', '../../testing/stored/testdata/a66e92f17', 'ff69208758f2'],
 ])('the saved run with %s', (_, directory, engine) => {
   const readSaved = (file: string) =>
     fs.readFileSync(path.join(import.meta.dirname, directory, file), 'utf8')
