@@ -28,6 +28,7 @@ import { shellPath } from '../lab/lab'
 import type { ReplayableState } from '../lab/lesson-checks/lab-value'
 import type { StepStatus } from '../lab/lessons/lesson-step'
 import type { FinalState, Outcome } from '../lab/runs/outcome'
+import type { Input } from '../lab/runs/run'
 import type { ClusterSpec } from '../lab/spec/spec'
 import { isSystemNamespace } from '../lab/spec/system-namespaces'
 import type { ApiHealth, LabState } from '../lab/state'
@@ -290,13 +291,17 @@ export class Cluster {
   }
 
   /** The net effect of the user's actions on objects, machines and files. */
-  outcome(pending: FinalState['pending']): Outcome & { readonly state: FinalState } {
+  outcome(
+    pending: FinalState['pending'],
+    inputs: readonly Input[] = [],
+  ): Outcome & { readonly state: FinalState } {
     const { objects, changes, deleted } = this.actions.writes.describe()
     const machines = this.#machineHistory.describe(this.#machineStates())
     const files = this.#laptopProcess.describeFiles()
     const failed = [...this.actions.failures.keys()]
     const setup = this.actions.setup.describe()
-    const state = { changes, deleted, machines, files, failed, pending }
+    const unread = this.#laptopProcess.findUnreadTexts(inputs, files)
+    const state = { changes, deleted, machines, files, failed, pending, ...(unread && { unread }) }
     const stepsDone = this.stepStatuses?.flatMap(({ step, doneAt }) => (doneAt ? step : []))
     return {
       objects,
@@ -463,7 +468,10 @@ export class Cluster {
    */
   perform(command: LabCommand, mark?: ActionMark): string | undefined {
     // A step's start is not an action of the user, so it has no cause and no outcome.
-    if (command.type === 'beginStep') return void this.lessonSteps.begin(command)
+    if (command.type === 'beginStep') {
+      if (!this.stepStatuses) this.#laptopProcess.endStart()
+      return void this.lessonSteps.begin(command)
+    }
     if (command.type === 'finishExam') {
       return this.#lessonSteps ? this.#lessonSteps.finishExam() : 'no exam has begun'
     }
@@ -494,7 +502,7 @@ export class Cluster {
   #perform(command: LabCommand): string | undefined {
     if (command.type === 'startTraffic') return this.traffic.start(command)
     if (command.type === 'stopTraffic') return this.traffic.stop(command.name)
-    if (command.type === 'writeFile') return this.laptop.write(command.path, command.text)
+    if (command.type === 'writeFile') return this.laptop.write(command.path, command.text, command)
     if (command.type === 'writeDirectory') {
       return this.laptop.writeDirectory(command.path, command.files)
     }

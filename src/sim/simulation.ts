@@ -121,6 +121,11 @@ export class Simulation {
     this.mirror = new Mirror(this, (owner, kind, error) => this.#crash(owner, kind, error))
   }
 
+  /** False while the host, an observer or the mirror runs, which can't affect the trace. */
+  get isHandlingEvent(): boolean {
+    return this.#currentEventId !== 0
+  }
+
   /** The virtual time since the simulation started. */
   get now(): Micros {
     return toVirtualTime(this.#kernelTime)

@@ -85,7 +85,7 @@
  * | `phase`, `enlarge-timeline`, `chart` | a phase of an incident on the timeline; opens `chart`, the enlarged timeline |
  * | `strip`, `mark`, `ahead` | the time axis and its marks (`data-kind`: `you`, `fault`, `failure`, `election`, `rollout`, `recovery`; `data-count`), and the pending timers |
  * | `exam-restoring` | the replay of a running exam, with its paused timer |
- * | `cluster-chip`, `share-menu`, `set-up`, `quorum` | the cluster's menu and Share; the form of New cluster, and its quorum line |
+ * | `cluster-chip`, `share-menu`, `shared-files`, `set-up`, `quorum` | the cluster's menu and Share; the files that a link carries; the form of New cluster, and its quorum line |
  * | `tables-toggle`, `presenter-toggle` | above the stage, only in a large cluster or with the tables open; in the top bar |
  * | `page-menu-toggle`, `page-menu` | the menu at the right end of the top bar; any open menu of a button, whose items have `data-entry` |
  * | `workshop` | the reader: `data-page`, from 1; in it, `workshop-command`, `workshop-warning`, `workshop-setup`, `workshop-verdict` (`data-verdict`), `workshop-next`, `workshop-contents`, `workshop-menu` |

@@ -18,6 +18,7 @@ import type { Directory, FileNode } from '../../userland/files/node'
 import { FileTree } from '../../userland/files/tree'
 import { root } from '../../userland/files/user'
 import { runtimeOf, runtimeUidOf } from '../observe/inspection'
+import { markUsed } from '../workstation/uploads'
 import type { Workload } from './workloads'
 
 export interface FileHosts {
@@ -104,6 +105,7 @@ export function nodeAt(files: UserFiles | undefined, path: string): FileNode | u
   if (generatedPaths.test(path)) refuseGenerated(path)
   const found = files?.copy(root).find(path)
   const node = found?.ok ? found.value.node : undefined
+  markUsed(node)
   return node?.isLive ? refuseGenerated(path) : node
 }
 

@@ -1,5 +1,6 @@
 import type { DownloadResponse } from '../../lab/host/download'
-import type { HomeFile } from '../../lab/runs/outcome'
+import type { HomeFile, UnreadTexts } from '../../lab/runs/outcome'
+import type { Input } from '../../lab/runs/run'
 import type { LabState } from '../../lab/state'
 import type { Process } from '../../sim/process'
 import type { Laptop } from './laptop'
@@ -59,5 +60,22 @@ export class LaptopProcess implements Process {
    */
   describeFiles(): readonly HomeFile[] {
     return this.#laptop?.describeFiles() ?? []
+  }
+
+  /** Undefined if none of the run's inputs and files has an unread text. */
+  findUnreadTexts(inputs: readonly Input[], files: readonly HomeFile[]): UnreadTexts | undefined {
+    const laptop = this.#laptop
+    if (!laptop) return undefined
+    const positions = inputs.flatMap((input, position) =>
+      'command' in input && laptop.uploads.isUnread(input.command) ? position : [],
+    )
+    if (positions.length === 0) return undefined
+    const paths = files.map(({ path }) => path).filter((path) => laptop.hasUnreadText(path))
+    return { inputs: positions, files: paths }
+  }
+
+  /** Call when a lesson's first step begins. */
+  endStart(): void {
+    this.#laptop?.uploads.endStart()
   }
 }

@@ -10,7 +10,7 @@ import { userTools } from '../../cli/workstation/user-tools'
 import { createWorkstation, home, owner } from '../../cli/workstation/workstation'
 import type { Connection, HiddenReason } from '../../client/connection'
 import type { ApiRequest } from '../../client/request'
-import type { TypedLineResult } from '../../lab/commands/commands'
+import type { LabCommand, TypedLineResult } from '../../lab/commands/commands'
 import type { DirectoryFile } from '../../lab/inspections/charts'
 import type {
   CarryOver,
@@ -25,7 +25,7 @@ import type { Machine } from '../../sim/machine'
 import type { ProcessEnv } from '../../sim/process'
 import type { Future } from '../../sim/task'
 import { bytesOf, textOf } from '../../std/bytes'
-import { errorText } from '../../userland/files/errno'
+import { errorText, type FileResult } from '../../userland/files/errno'
 import type { UserFiles } from '../../userland/files/file-system'
 import { makePath } from '../../userland/files/make-path'
 import type { Program } from '../../userland/shell/process'
@@ -45,6 +45,7 @@ import { minikubeFiles, minikubeHost } from './minikube-host'
 import { PortForwards } from './port-forwards'
 import { type RootSession, rootSession } from './root-session'
 import { exitFrame, type OnFrame, Shells } from './shells'
+import { fileAt, Uploads, uploadIn } from './uploads'
 import { workstationPlugin } from './workstation-network'
 
 interface LaptopOptions {
@@ -63,6 +64,7 @@ export class Laptop {
   readonly installer: InstallerState = {}
   readonly browser: BrowserLauncher
   readonly forwards: PortForwards
+  readonly uploads: Uploads
   readonly #env: ProcessEnv
   readonly #kubeconfig: Kubeconfig
   /** Undefined unless this is an exam cluster. */
@@ -81,6 +83,7 @@ export class Laptop {
 
   constructor(env: ProcessEnv, { kubeconfig, images, masterLogin }: LaptopOptions, lab: LabHost) {
     this.#lab = lab
+    this.uploads = new Uploads(lab.sim)
     this.#docker = dockerHost(env, lab, { images, state: this.installer })
     this.#env = env
     this.#kubeconfig = kubeconfig
@@ -112,10 +115,15 @@ export class Laptop {
 
   /**
    * Writes a file in the user's home directory, and creates the missing directories of a relative
-   * path. Returns an error message on failure.
+   * path. `command` is undefined for the file of a button's command. Returns an error message on
+   * failure.
    */
-  write(path: string, text: string): string | undefined {
-    return this.#changeHome((files) => this.#upload(files, path, bytesOf(text)))
+  write(path: string, text: string, command?: LabCommand): string | undefined {
+    return this.#changeHome((files) => {
+      if (!path.includes('/')) this.#uploaded.set(path, bytesOf(text))
+      makeParents(files, path)
+      return writeError(path, this.uploads.write(files, path, text, command))
+    })
   }
 
   /** Creates a new directory in the user's home directory. Returns an error message on failure. */
@@ -124,7 +132,9 @@ export class Laptop {
       const made = files.makeDirectory(path)
       if (!made.ok) return `${path}: ${errorText(made.error)}`
       for (const { name, data } of contents) {
-        const error = this.#upload(files, `${path}/${name}`, data)
+        const filePath = `${path}/${name}`
+        makeParents(files, filePath)
+        const error = writeError(filePath, files.write(filePath, data))
         if (error) return error
       }
       return undefined
@@ -134,13 +144,6 @@ export class Laptop {
   #changeHome(change: (files: UserFiles) => string | undefined): string | undefined {
     if (this.#console) return this.#console.changeHome(change)
     return change(this.#startWorkstation().computer.files.for(owner, home))
-  }
-
-  #upload(files: UserFiles, path: string, content: string): string | undefined {
-    if (!path.includes('/')) this.#uploaded.set(path, content)
-    else if (!path.startsWith('/')) makePath(files, `${files.cwd}/${path}`, true)
-    const written = files.write(path, content)
-    return written.ok ? undefined : `${path}: ${errorText(written.error)}`
   }
 
   /** Undefined until the user's computer is first used. */
@@ -168,6 +171,13 @@ export class Laptop {
   describeFiles(): readonly HomeFile[] {
     const files = this.homeDirectory
     return files ? listFiles(files, (path, content) => this.#uploaded.get(path) !== content) : []
+  }
+
+  /** Whether a file is the user's own, and has a text from the page that nothing has read. */
+  hasUnreadText(path: string): boolean {
+    const files = this.homeDirectory
+    const upload = files && uploadIn(fileAt(files, path))
+    return upload?.isOwn === true && !upload.isUsed
   }
 
   /**
@@ -284,3 +294,12 @@ export class Laptop {
     return this.#workstation
   }
 }
+
+/** Creates the missing directories of a relative path. */
+function makeParents(files: UserFiles, path: string): void {
+  const end = path.lastIndexOf('/')
+  if (end > 0 && !path.startsWith('/')) makePath(files, `${files.cwd}/${path.slice(0, end)}`)
+}
+
+const writeError = (path: string, written: FileResult): string | undefined =>
+  written.ok ? undefined : `${path}: ${errorText(written.error)}`

@@ -112,7 +112,7 @@ export class Engine implements LabChannel {
       inputs: journal.inputs.slice(from),
       time: sim.now,
       traceHash: sim.traceHash(),
-      ...cluster.outcome(journal.pending()),
+      ...cluster.outcome(journal.pending(), journal.inputs),
     }
   }
 

@@ -141,7 +141,10 @@ export async function handleLab(
   if (route === 'GET /lab/v1/state') sendJson(response, 200, await lab.state())
   else if (route === 'GET /lab/v1/diagnosis') sendJson(response, 200, await lab.diagnosis())
   else if (route === 'GET /lab/v1/run') {
-    sendText(response, 'application/json', serializeRun({ ...(await lab.run()), ...thisBuild() }))
+    const run = await lab.run()
+    // This cluster has no editor tabs. A client wrote each file on purpose, so all of them stay.
+    const state = run.state && { ...run.state, unread: undefined }
+    sendText(response, 'application/json', serializeRun({ ...run, state, ...thisBuild() }))
   } else if (route === 'POST /lab/v1/commands') await handleCommands(lab, body, response)
   else if (route === 'POST /lab/v1/terminal') await handleTerminal(lab, body, response)
   else if (route === 'GET /lab/v1/inspect') await handleInspect(lab, url, response)

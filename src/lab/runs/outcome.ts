@@ -44,6 +44,16 @@ export interface FinalState {
    * them open has diverged. Undefined outside lessons, and before format 3.
    */
   readonly stepsDone?: readonly number[] | undefined
+  /** Undefined if there are none, in a run file, and in a run of version 1.4 or earlier. */
+  readonly unread?: UnreadTexts | undefined
+}
+
+/** Where a run has texts of the user's tabs that no command and no check has read. */
+export interface UnreadTexts {
+  /** The positions of their `writeFile` commands among the run's inputs. */
+  readonly inputs: readonly number[]
+  /** Their paths among the `files` of the final state. */
+  readonly files: readonly string[]
 }
 
 export interface MachineChanges {

@@ -4,6 +4,7 @@ import { textOf } from '../../std/bytes'
 import { formatCommandLine } from '../../std/command-line'
 import type { ProgramBody } from '../lab'
 import type { Input, RecordedRun } from './run'
+import { blankUnreadTexts } from './unread-texts'
 
 const sortedSet = (names: readonly string[]): readonly string[] => [...new Set(names)].sort()
 
@@ -18,10 +19,18 @@ export function filesWrittenBy(input: Input): readonly (readonly [string, string
   return command.files.map(({ name, data }) => [`${command.path}/${name}`, textOf(data)])
 }
 
-/** The paths of all files whose text is in a run, including those that were deleted later. */
-export function filesIn({ inputs, state }: RecordedRun): readonly string[] {
+/** The tabs that the editor's Build button sent. The command doesn't have the Dockerfile's name. */
+function filesBuiltBy(input: Input): readonly string[] {
+  if (!('command' in input) || input.command.type !== 'buildImage') return []
+  return ['Dockerfile', ...Object.keys(input.command.files ?? {})]
+}
+
+/** The paths of all files whose text is in a shared run, including those that were deleted later. */
+export function filesIn(run: RecordedRun): readonly string[] {
+  const { inputs, state } = blankUnreadTexts(run)
   return sortedSet([
-    ...inputs.flatMap(filesWrittenBy).map(([path]) => path),
+    ...inputs.flatMap(filesWrittenBy).flatMap(([path, text]) => (text.trim() ? path : [])),
+    ...inputs.flatMap(filesBuiltBy),
     ...(state?.files ?? []).map(({ path }) => path),
   ])
 }

@@ -13,6 +13,7 @@ import type { Build } from './build'
 import { validateInput } from './input-checks'
 import { outcomeChecks } from './outcome-checks'
 import type { Input, RecordedRun } from './run'
+import { blankUnreadTexts } from './unread-texts'
 
 /** A run as it is stored in a file or a link, with the build that recorded it. */
 export interface RunFile extends RecordedRun, Build {
@@ -48,8 +49,15 @@ const runTime: Check = (end) =>
 export const buildName: Check = (name) =>
   typeof name === 'string' && /^[\w .+-]{1,64}$/.test(name) ? undefined : 'must be a version'
 
+/** The texts of the editor's tabs that a run file shares. */
+function sharedTextsIn({ page }: RunFile): readonly unknown[] {
+  const tabs: unknown[] = isPlainObject(page) && Array.isArray(page.texts) ? page.texts : []
+  return tabs.filter(isPlainObject).map(({ text }) => text)
+}
+
+/** Every run leaves the browser through this function, which blanks its unread texts. */
 export function serializeRun(run: RunFile): string {
-  const { inputs, objects, state, page, ...head } = run
+  const { inputs, objects, state, page, ...head } = blankUnreadTexts(run, sharedTextsIn(run))
   const lines = (items: readonly unknown[]) =>
     `[${items.map((item) => `\n    ${JSON.stringify(item)}`).join(',')}\n  ]`
   const fields = [

@@ -1,7 +1,7 @@
 // A pod's use of memory and local disk, as in the `PodStats` of the kubelet's summary.
 import type { Pod } from '../../api/generated/core-v1'
 import type { ProcessEnv } from '../../sim/process'
-import { extentsOf, usageOf } from '../../userland/files/extents'
+import { fileUsage } from '../../userland/files/extents'
 import { machineFiles } from '../../userland/files/machine-files'
 import type { FileNode } from '../../userland/files/node'
 import { root } from '../../userland/files/user'
@@ -46,7 +46,7 @@ export function podUsage(env: ProcessEnv, cri: Cri, { metadata, spec }: Pod): Po
 }
 
 function diskUsage(node: FileNode): number {
-  if (node.type === 'file') return usageOf(extentsOf(node)).allocatedBytes
+  if (node.type === 'file') return fileUsage(node).allocatedBytes
   let bytes = 0
   if (node.type === 'folder') for (const child of node.entries.values()) bytes += diskUsage(child)
   return bytes

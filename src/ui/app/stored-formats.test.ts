@@ -1,15 +1,17 @@
 // @vitest-environment jsdom
 import fs from 'node:fs'
 import path from 'node:path'
-import { createStore, setMany } from 'idb-keyval'
+import { createStore, delMany, setMany } from 'idb-keyval'
 import { beforeEach, expect, it } from 'vitest'
 import 'fake-indexeddb/auto'
 import { parseRoom } from '../../class/room'
+import { serializeRun } from '../../lab/runs/run-file'
 import { readMemberships } from '../base/modes/class-members'
 import { readSetting } from '../base/saved-data'
 import { shellHistoryStore } from '../commands/shell/shell-history'
 import { closedTabs } from '../editor/tabs/closed-tabs'
 import { activeTab, exampleHintOf, isEdited, tabsStore } from '../editor/tabs/tabs'
+import { loadRunFile } from '../lessons/stored-run-file'
 import { readTabLesson } from '../lessons/tab-lesson'
 import { recentIds } from '../palette/find'
 import { allowedSites } from '../session/downloads/allowed-sites'
@@ -236,6 +238,16 @@ it.each(['719c7fdf', 'fb58020e', '2caa2b19', '6043a78a', 'ddbf0ade0', '0d59c50be
     for (const text of expected.tabTexts) expect(JSON.stringify(tabs)).toContain(text)
   },
 )
+
+it('blanks the unread texts of a stored run, without replaying it', async () => {
+  const saved = JSON.parse(readFixture('runs-unread.json'))
+  const store = createStore('kubarium', 'runs')
+  await setMany(Object.entries(saved), store)
+  const run = await loadRunFile(Object.keys(saved)[0])
+  await delMany(Object.keys(saved), store)
+  expect(JSON.stringify(run)).toContain('hunter2')
+  expect(serializeRun(run!)).not.toContain('hunter2')
+})
 
 it('loads the run saved by 16cc9c2', async () => {
   const saved = Object.entries(JSON.parse(readFixture('runs-16cc9c2.json')))

@@ -2,6 +2,7 @@
 // are read, so a file of many gigabytes takes no memory in the browser.
 import type { Bytes } from '../../std/bytes'
 import type { Extent, RegularFile } from './node'
+import { peekContent } from './watched-file'
 
 /** The space that a file takes on the simulated disk, and in the browser's memory. */
 export interface FileUsage {
@@ -27,8 +28,12 @@ export function setExtents(file: RegularFile, extents: readonly Extent[]): void 
   file.extents = rest.length > 0 ? rest : undefined
 }
 
-export function fileSize({ content, extents }: RegularFile): number {
-  return content.length + (extents ? lengthOf(extents) : 0)
+export function fileSize(file: RegularFile): number {
+  return peekContent(file).length + (file.extents ? lengthOf(file.extents) : 0)
+}
+
+export function fileUsage(file: RegularFile): FileUsage {
+  return usageOf([dataExtent(peekContent(file)), ...(file.extents ?? [])])
 }
 
 export function usageOf(extents: readonly Extent[]): FileUsage {

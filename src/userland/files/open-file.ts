@@ -8,6 +8,7 @@ import {
   extentsOf,
   type FileUsage,
   fileSize,
+  fileUsage,
   overwrite,
   setExtents,
   sliceExtents,
@@ -86,7 +87,7 @@ export class OpenFile {
     if (store) return extent.kind === 'data' ? store(extent.bytes) : fail('EINVAL')
     const position = this.#appends ? this.size : this.#position
     const end = position + extent.length
-    const result = this.#change(end, (extents) => overwrite(extents, position, extent))
+    const result = this.#change(end, (file) => overwrite(extentsOf(file), position, extent))
     if (result.ok) this.#position = end
     return result
   }
@@ -95,26 +96,28 @@ export class OpenFile {
   truncate(size = 0): FileResult {
     if (isBlockDevice(this.node)) return done
     const end: Extent = { kind: 'hole', length: 0 }
-    return this.#change(size, (extents) => overwrite(sliceExtents(extents, 0, size), size, end))
+    // Emptying a file doesn't read its content.
+    const kept = (file: RegularFile) => (size === 0 ? [] : sliceExtents(extentsOf(file), 0, size))
+    return this.#change(size, (file) => overwrite(kept(file), size, end))
   }
 
   /** Reserves disk space for a range of the file, like `fallocate(2)`. */
   allocate(offset: number, length: number): FileResult {
-    return this.#change(offset + length, (extents) => allocate(extents, offset, offset + length))
+    const end = offset + length
+    return this.#change(end, (file) => allocate(extentsOf(file), offset, end))
   }
 
   /** Replaces a regular file's extents, if the result fits. `end` is the last position written. */
-  #change(end: number, change: (extents: readonly Extent[]) => readonly Extent[]): FileResult {
+  #change(end: number, change: (file: RegularFile) => readonly Extent[]): FileResult {
     const { node } = this
     if (node.type !== 'file') return done
     const { device } = this.#mount
     if (device?.hasFailed) return fail('EIO')
     if (node.blockNumbers && end > this.size) return fail('ENOSPC')
     if (end > sizeMax) return fail('EFBIG')
-    const before = extentsOf(node)
-    const after = inlineIfSmall(change(before))
+    const after = inlineIfSmall(change(node))
     if (after.length > extentsMax) return fail('EFBIG')
-    const [old, next] = [usageOf(before), usageOf(after)]
+    const [old, next] = [fileUsage(node), usageOf(after)]
     const allocatedBytes = next.allocatedBytes - old.allocatedBytes
     const storedBytes = next.storedBytes - old.storedBytes
     return this.#store(node, after, { allocatedBytes, storedBytes })

@@ -1,5 +1,5 @@
 import { Future } from '../../sim/task'
-import { extentsOf, type FileUsage, usageOf } from './extents'
+import { type FileUsage, fileUsage } from './extents'
 import type { Directory, FileNode, RegularFile } from './node'
 import { newDirectory } from './node'
 
@@ -205,6 +205,6 @@ export class FileTree {
     const before = this.#linkCounts.get(node) ?? 0
     if (before + sign < 0) return
     this.#linkCounts.set(node, before + sign)
-    if (before === 0 || before + sign === 0) this.#account(usageOf(extentsOf(node)), sign)
+    if (before === 0 || before + sign === 0) this.#account(fileUsage(node), sign)
   }
 }

@@ -1,5 +1,6 @@
-import type { HomeFile, RestoreProblem } from '../../../lab/runs/outcome'
+import type { FinalState, RestoreProblem } from '../../../lab/runs/outcome'
 import { encodeBase64 } from '../../../std/base64'
+import { textOf } from '../../../std/bytes'
 import type { Player } from '../player'
 import { shellQuote, typeLine } from './play-and-wait'
 
@@ -9,20 +10,22 @@ import { shellQuote, typeLine } from './play-and-wait'
  */
 export async function repairFiles(
   player: Player,
-  storedFiles: readonly HomeFile[],
+  { files, unread }: FinalState,
 ): Promise<RestoreProblem[]> {
   const problems: RestoreProblem[] = []
-  for (const { path, mode, content } of storedFiles) {
+  for (const { path, mode, content } of files) {
     const isRestored = () => {
       const live = player.cluster.readHomeFile(path)
       return live !== undefined && live === (content ?? live)
     }
     if (content !== undefined && !isRestored()) {
-      const bytes = encodeBase64(content)
+      // A link has every typed line, so an unread text is written as the page writes it.
+      if (unread?.files.includes(path))
+        player.play({ command: { type: 'writeFile', path, text: textOf(content) } })
+      const write = `mkdir -p "$(dirname "$file")" && echo ${encodeBase64(content)} | base64 -d > "$file"`
       const steps = [
         `file=~/${shellQuote(path)}`,
-        'mkdir -p "$(dirname "$file")"',
-        `echo ${bytes} | base64 -d > "$file"`,
+        ...(isRestored() ? [] : [write]),
         `chmod ${mode.toString(8)} "$file"`,
       ]
       await typeLine(player, steps.join(' && '))

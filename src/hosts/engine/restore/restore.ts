@@ -94,6 +94,6 @@ async function repair(
   await catchUp.wait(state.pending)
   const problems = await repairObjects(player, { objects, state })
   await catchUp.wait(state.pending)
-  problems.push(...(await repairFiles(player, state.files)))
+  problems.push(...(await repairFiles(player, state)))
   return [...problems, ...(await repairFaults(player, state.machines))]
 }

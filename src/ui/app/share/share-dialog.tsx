@@ -1,5 +1,6 @@
 import { Code, Link, TriangleAlert } from 'lucide-react'
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
+import { filesIn } from '../../../lab/runs/run-contents'
 import { Button } from '../../base/controls/button'
 import { DialogFrame } from '../../base/controls/dialog-frame'
 import { TextField } from '../../base/controls/fields'
@@ -9,6 +10,7 @@ import { copyLink } from '../../base/sharing/copy-link'
 import { UncopiedText } from '../../base/sharing/uncopied-text'
 import { downloadRun } from '../../runs/run-files'
 import { runLink } from '../../runs/run-link'
+import { currentSharedPage } from '../../runs/shared-page'
 import { usePage, useRun, useSession } from '../../session/owners/contexts'
 import { SHARED_COPY_WARNING } from '../../session/runs/copy-record'
 import { notify, openDialog } from '../../session/view/ui-state'
@@ -50,10 +52,10 @@ export function ShareDialog() {
         }}
       >
         <p className="text-muted">
-          Whoever opens the link gets this cluster as it is now, with everything that happened and
-          your manifests. That includes the values of your Secrets. Nothing is uploaded: it's all in
-          the link.
+          Whoever opens the link gets this cluster as it is now, with all your commands and the
+          values of your Secrets. Nothing is uploaded: it's all in the link.
         </p>
+        <SharedFiles />
         {isCopy && (
           <p
             role="note"
@@ -88,5 +90,39 @@ export function ShareDialog() {
         </div>
       </form>
     </DialogFrame>
+  )
+}
+
+/** Names the open tabs that a link shares, and the files whose text is in its run. */
+function SharedFiles() {
+  const { page, engine } = useSession()
+  const [names, setNames] = useState<readonly string[]>()
+  useEffect(() => {
+    const tabs = currentSharedPage(page, { note: '' }).texts.map(({ name }) => name)
+    engine.lab.run().then(
+      (run) => setNames([...new Set([...tabs, ...filesIn(run)])]),
+      // A stopped engine can't make a link either.
+      () => setNames(undefined),
+    )
+  }, [page, engine])
+  if (!names) return null
+  if (names.length === 0) return <p data-testid="shared-files">The link has none of your files.</p>
+  return (
+    <div className="grid gap-1">
+      <p>The link has the text of these files:</p>
+      <p
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a long list
+        tabIndex={0}
+        translate="no"
+        data-testid="shared-files"
+        className="max-h-24 overflow-auto font-mono text-[13px] wrap-anywhere"
+      >
+        {names.join(', ')}
+      </p>
+      <p className="text-muted">
+        To leave out a tab of your own, close it. Its text stays if a command or a check has read
+        it.
+      </p>
+    </div>
   )
 }

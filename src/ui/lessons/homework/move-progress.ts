@@ -1,5 +1,6 @@
 // Saves the progress in all lessons to a file, and merges such a file into this browser's progress.
 import type { RunFile } from '../../../lab/runs/run-file'
+import { blankUnreadTexts } from '../../../lab/runs/unread-texts'
 import { findLesson } from '../../../lessons/catalog'
 import { holdProgress, PROGRESS_BYTES_MAX } from '../../base/modes/carried-progress'
 import { findMembership, isSameName, writeMembership } from '../../base/modes/class-members'
@@ -32,10 +33,12 @@ import { isAhead, mergeSteps, parseProgressFile, serializeProgress } from './pro
 export async function saveProgress(page: Page): Promise<void> {
   await flushRun(page)
   const progress = progressStore(page).getState()
+  // These runs continue on the other computer, where a later check may read an open tab's file.
+  const openTexts = page.features.editor?.files().map(({ text }) => text)
   const runs = new Map<string, RunFile>()
   for (const { id } of Object.values(progress.lessons).flatMap(({ runs }) => Object.values(runs))) {
     const run = await loadRunFile(id)
-    if (run) runs.set(id, run)
+    if (run) runs.set(id, blankUnreadTexts(run, openTexts))
   }
   const proofs = (
     await Promise.all(Object.keys(progress.lessons).map((lessonId) => loadProofs(page, lessonId)))

@@ -1,4 +1,4 @@
-import { extentsOf, fileSize, usageOf } from '../../../files/extents'
+import { fileSize, fileUsage } from '../../../files/extents'
 import type { FileNode } from '../../../files/node'
 import { isBlockDevice, isSocket } from '../../../files/node'
 
@@ -13,7 +13,7 @@ export function sizeOf(node: FileNode): number {
 export function diskKb(node: FileNode): number {
   if (node.type === 'link') return 0
   const isSparse = node.type === 'file' && node.extents !== undefined
-  const bytes = isSparse ? usageOf(extentsOf(node)).allocatedBytes : sizeOf(node)
+  const bytes = isSparse ? fileUsage(node).allocatedBytes : sizeOf(node)
   return Math.ceil(bytes / 4_096) * 4
 }
 

@@ -1,5 +1,6 @@
 // The operators that `test` and `[[ … ]]` share.
 
+import { fileSize } from '../../../files/extents'
 import type { FileNode } from '../../../files/node'
 import { isBlockDevice, isSocket } from '../../../files/node'
 import { executeAccess, readAccess, writeAccess } from '../../../files/user'
@@ -30,7 +31,7 @@ const fileTests: { readonly [operator: string]: (node: FileNode, process: Proces
   '-d': (node) => node.type === 'folder',
   '-L': (node) => node.type === 'link',
   '-h': (node) => node.type === 'link',
-  '-s': (node) => node.type !== 'file' || node.content !== '' || node.extents !== undefined,
+  '-s': (node) => node.type !== 'file' || fileSize(node) > 0,
   '-b': isBlockDevice,
   '-c': (node) => node.type === 'device' && !isSocket(node),
   '-p': () => false,

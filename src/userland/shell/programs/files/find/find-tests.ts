@@ -1,5 +1,6 @@
 import { type Micros, seconds } from '../../../../../sim/time'
 import { Expression } from '../../../../../std/regex/expression'
+import { fileSize } from '../../../../files/extents'
 import { isBlockDevice, isSocket } from '../../../../files/node'
 import { executeAccess, readAccess, writeAccess } from '../../../../files/user'
 import { Accounts } from '../../../accounts'
@@ -53,7 +54,7 @@ const tests: {
     ({ node }) =>
       node.type === 'folder'
         ? node.entries.size === 0
-        : node.type === 'file' && node.content === '' && !node.extents,
+        : node.type === 'file' && fileSize(node) === 0,
   '-mtime': byAge(86_400),
   '-ctime': byAge(86_400),
   '-atime': byAge(86_400),
