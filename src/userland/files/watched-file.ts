@@ -1,6 +1,10 @@
 // Reports when a file's content is used. Code that needs only its size calls `peekContent`.
 import type { Bytes } from '../../std/bytes'
-import type { RegularFile } from './node'
+
+/** The part of a `RegularFile` that is watched. */
+interface FileData {
+  content: Bytes
+}
 
 export interface ContentWatcher {
   onRead(): void
@@ -8,10 +12,10 @@ export interface ContentWatcher {
   onReplace(): void
 }
 
-const watchedContents = new WeakMap<RegularFile, Bytes>()
+const watchedContents = new WeakMap<FileData, Bytes>()
 
 /** Reports every access to the file's present `content`, including a copy of its node. */
-export function watchContent(file: RegularFile, watcher: ContentWatcher): void {
+export function watchContent(file: FileData, watcher: ContentWatcher): void {
   const content = peekContent(file)
   watchedContents.set(file, content)
   Object.defineProperty(file, 'content', {
@@ -28,4 +32,4 @@ export function watchContent(file: RegularFile, watcher: ContentWatcher): void {
 }
 
 /** Returns a file's `content` without reporting a read. A simulated program may use only its length. */
-export const peekContent = (file: RegularFile): Bytes => watchedContents.get(file) ?? file.content
+export const peekContent = (file: FileData): Bytes => watchedContents.get(file) ?? file.content
