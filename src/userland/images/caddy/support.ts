@@ -1,7 +1,7 @@
 // The parts of a Caddyfile that the simulated Caddy accepts but doesn't simulate.
 
 import { ignoredOptions } from '../../../api/machinery/not-simulated'
-import type { Gap } from '../../../std/gap'
+import { type Gap, ignoredGap } from '../../../std/gap'
 
 /** The simulated directives, each with the number of arguments that it reads after its matcher. */
 const argumentCounts = new Map([
@@ -44,4 +44,11 @@ export function caddyfileGaps(caddyfile: string): readonly Gap[] {
     ignoredOptions(directives, 'directive', 'field'),
     ignoredOptions(matchers, 'matcher', 'field'),
   ].filter((gap) => gap !== undefined)
+}
+
+/** Returns one gap for the sites' host names, or none if no site has a name. */
+export function hostNameGaps(sites: readonly { readonly host: string }[]): readonly Gap[] {
+  const names = [...new Set(sites.map(({ host }) => host).filter(Boolean))].join(', ')
+  const notice = `Kubarium doesn't simulate all effects of the host names ${names}, so Caddy has no automatic HTTPS, and a port's first site also serves unknown hosts`
+  return names ? [ignoredGap('field', names, notice)] : []
 }

@@ -29,6 +29,16 @@ function bootWithScripts(
   return { c, server: c.boot(undefined, { ...slowStart, variables }) }
 }
 
+it.each([
+  ['postgres:17', ['psql', '-U', 'postgres', '-c', 'create user reader']],
+  ['mysql:8.4', ['mysql', '-pp', '-e', 'grant select on *.* to reader']],
+  ['mongo:8', ['mongosh', '--eval', 'db.createUser({user: "reader", roles: ["read"]})']],
+])('%s says that privileges have no effect', (image, command) => {
+  const { c } = bootWithScripts(image, { POSTGRES_PASSWORD: 'p', MYSQL_ROOT_PASSWORD: 'p' }, {})
+  const { code, stderr } = c.run(command)
+  expect([code, stderr]).toEqual([0, expect.stringContaining('simulate database privileges')])
+})
+
 describe.each([
   ['postgres:17', { POSTGRES_PASSWORD: 'p' }, ['psql', '-U', 'postgres', '-tAc']],
   ['mysql:8.4', { MYSQL_ROOT_PASSWORD: 'p', MYSQL_DATABASE: 'd' }, ['mysql', '-pp', 'd', '-Ne']],

@@ -6,7 +6,7 @@ import { parseKnownOptions, reportUnsimulated } from '../../shell/options'
 import type { Process } from '../../shell/process'
 import { readAll } from '../../shell/streams'
 import { readText } from '../servers/data-files'
-import { printGap, skippedGap } from '../servers/gaps'
+import { printGap, privilegesGap, skippedGap } from '../servers/gaps'
 import { newLineReader } from '../servers/lines'
 import { flagsOf, mongodSupport, unsimulatedNames } from '../servers/option-support'
 import { readEnvOrFile } from '../servers/secret'
@@ -222,6 +222,8 @@ export function* mongosh(process: Process): Task<number> {
     if (outcome.ok) {
       const reply = JSON.parse(outcome.value) as MongoReply
       database = reply.database
+      if ('value' in reply && /\.(createUser|grantRolesToUser)\(/.test(line))
+        yield* printGap(process, privilegesGap)
       return reply
     }
     const reason =

@@ -187,7 +187,7 @@ class MysqlClient {
     const response = yield* this.query(sql.replace(/\\G/g, ';'))
     if (!response) return 1
     for (const result of response.results) yield* this.#printResult(result)
-    if (response.guess) yield* this.#process.errors.write(response.guess)
+    if (response.notices) yield* this.#process.errors.write(response.notices)
     if (!response.fault) return 0
     const text = formatError(response.fault, this.#options.database, response.line ?? 1)
     const lineSuffix = this.#process.terminal ? '' : ` at line ${response.line}`

@@ -347,7 +347,7 @@ class Psql {
       const response: SqlResponse | undefined = yield* this.#query(sql, isOneQuery)
       if (!response) return 2
       for (const result of response.results) yield* this.#printResult(result)
-      if (response.guess) yield* this.#process.errors.write(response.guess)
+      if (response.notices) yield* this.#process.errors.write(response.notices)
       if (!response.fault) break
       yield* this.#process.errors.write(formatError(response.fault, response.statement ?? ''))
       code = 1

@@ -1,6 +1,6 @@
 // How the programs of images record their gaps. A notice here is a whole line, with its newline.
 import type { Task } from '../../../sim/task'
-import { type Gap, type GapKind, guessedGap } from '../../../std/gap'
+import { type Gap, type GapKind, guessedGap, ignoredGap } from '../../../std/gap'
 import type { HttpRequest } from '../../net/network'
 import type { Computer, Process } from '../../shell/process'
 
@@ -22,6 +22,13 @@ export const skippedGap = (
   handling: 'refused',
   skippedWork,
 })
+
+/** The gap of a statement that creates a database's user, or gives privileges to one. */
+export const privilegesGap = ignoredGap(
+  'operand',
+  'database privileges',
+  "Kubarium doesn't simulate database privileges, so every user can read and change all data.\n",
+)
 
 /** Records that a placeholder responds in place of the real app. A kubelet's probe doesn't count. */
 export function recordPlaceholder(computer: Computer, request?: HttpRequest): void {

@@ -62,7 +62,7 @@ export function* runInitScript(
     }
     const sql = translateMetaCommands(textOf(bytes))
     const response = data.run({ ...login, sql, isSetup: true })
-    if (response.guess) yield* process.errors.write(response.guess)
+    if (response.notices) yield* process.errors.write(response.notices)
     return response
   }
   if (!path.endsWith('.sh')) return undefined

@@ -4,7 +4,7 @@ import { done, type FileResult } from '../../files/errno'
 import type { Connection } from '../../net/connection'
 import type { Process } from '../../shell/process'
 import { readText, replaceFile, tryDecode } from '../servers/data-files'
-import { skippedGap } from '../servers/gaps'
+import { privilegesGap, skippedGap } from '../servers/gaps'
 import { type Session, Sessions, type TransactionStatus } from '../servers/sessions'
 import { plainTime } from '../servers/times'
 import { hashPassword } from './accounts'
@@ -45,8 +45,8 @@ export interface SqlResponse {
   /** The SQL after the statement that failed. */
   readonly rest?: string
   readonly transaction?: TransactionStatus
-  /** The line to print about the statements of a setup that were skipped. Undefined if none was. */
-  readonly guess?: string | undefined
+  /** The lines to print about what wasn't simulated. Undefined if there are none. */
+  readonly notices?: string
   readonly database: string
   /**
    * The reason why the server rejected the connection, such as a wrong password. Undefined if it
@@ -203,13 +203,18 @@ export class SqlData {
       failure = { fault: this.#reasonOf(error) }
     }
     const assumption = `the SQL at line ${skippedLines.join(', ')} succeeds. It has no effect here`
-    const gap = skippedGap('operand', 'SQL of an init script', assumption, 'some of its SQL')
-    const guess = skippedLines.length > 0 ? this.#process.computer.recordGap(gap) : undefined
+    const skipped = skippedGap('operand', 'SQL of an init script', assumption, 'some of its SQL')
+    const notices = [
+      results.some(({ tag }) => tag === 'GRANT' || tag === 'CREATE ROLE') && privilegesGap,
+      skippedLines.length > 0 && skipped,
+    ]
+      .map((gap) => (gap ? this.#process.computer.recordGap(gap) : ''))
+      .join('')
     if (client) client.transaction = transactions.status
     const state = { database: session.database, transaction: transactions.status }
     const fault = this.#saveChanges()
     if (fault) return { results: [], fault, statement: sql, line: 1, ...state }
-    return { results, ...failure, guess, ...state }
+    return { results, ...failure, ...(notices && { notices }), ...state }
   }
 
   #reasonOf({ reason, gap }: SqlError): SqlErrorReason {
