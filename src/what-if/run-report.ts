@@ -43,7 +43,7 @@ const sampleSizes: { readonly [kind in ExperimentKind]: number } = {
 /** Closing the pool cancels the work. The result then has the rows that were finished. */
 export async function runReport(pool: Pool, options: ReportOptions): Promise<Report | NoReport> {
   const { spec, only = [], dropped = [], onChange } = options
-  const survey = await surveyApp(pool, options)
+  const survey = await surveyCurrentApp(pool, options)
   if ('refusal' in survey) return survey
   const { start, visit, workloads, untested, stores } = survey
   const wanted = survey.experiments.filter((one) =>
@@ -100,6 +100,17 @@ export async function runReport(pool: Pool, options: ReportOptions): Promise<Rep
     await measureFixes({ pool, spec, report }, update)
   }
   return { ...report, phase: 'done' }
+}
+
+/** The page's visitors keep their address after its app is deleted. The front door then replaces it. */
+async function surveyCurrentApp(pool: Pool, options: ReportOptions): Promise<Survey | NoReport> {
+  const { visit } = options
+  const first = await surveyApp(pool, options)
+  if (typeof visit !== 'object' || !('refusal' in first) || !first.isUnknownAddress) return first
+  const survey = await surveyApp(pool, { ...options, visit: undefined })
+  if ('refusal' in survey) return survey
+  const note = `Your visitors' address ${visit.url} leads to no app, so the report uses ${survey.visit.url}.`
+  return { ...survey, omissions: [note, ...survey.omissions] }
 }
 
 async function surveyApp(

@@ -1,12 +1,13 @@
 // Every trial replays the user's run. A page that was left open for an hour would make that slow.
 import type { Node, Pod } from '../api/generated/core-v1'
 import type { KubeObject } from '../api/object'
-import type { Input, RunHistory } from '../lab/runs/run'
+import type { RunHistory } from '../lab/runs/run'
 import { isSystemNamespace } from '../lab/spec/system-namespaces'
 import type { LabState } from '../lab/state'
 import { seconds } from '../sim/time'
+import { changesCluster } from './cluster-changes'
 
-/** The beginning of a run, after which nothing but visits happened. */
+/** The beginning of a run, after which no input changed the cluster. */
 export interface Shortcut {
   readonly past: RunHistory
   /** The `userPodIds` of the whole run. The shortcut counts only if its replay has the same. */
@@ -38,12 +39,4 @@ export function findShortcut(
   if (end >= time) return undefined
   const past = { inputs: inputs.filter(({ at }) => at <= end), time: end }
   return { past, pods: userPodIds(objects) }
-}
-
-/** Whether an input can change more than the clock, the visitors and the browser. */
-export function changesCluster(input: Input): boolean {
-  const type = 'command' in input ? input.command.type : ''
-  return !['speed', 'startTraffic', 'stopTraffic', 'request', 'openPage', 'pressBrowser'].includes(
-    type,
-  )
 }

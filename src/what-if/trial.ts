@@ -40,6 +40,8 @@ export interface Survey
 /** Why no experiment can run, in sentences for the user. */
 export interface NoReport {
   readonly refusal: string
+  /** True if the visits fail at an address that belongs to no Service, Ingress or Gateway. */
+  readonly isUnknownAddress?: boolean
 }
 
 export interface SurveyOptions {

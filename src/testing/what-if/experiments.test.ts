@@ -104,6 +104,16 @@ describe('an app with one replica', () => {
     copy.close()
   })
 
+  it("uses the front door if the visitors' app is gone, but not if it is broken", async () => {
+    const visit = { from: 'outside', url: 'http://deleted.default/' }
+    const later = await reportOn(engine, { visit, only: ['bad-image'] })
+    expect(later.visit).toEqual(report.visit)
+    expect(omissionsIn(later).join()).toContain(`${visit.url} leads to no app`)
+    await expect(
+      reportOn(engine, { visit: { ...visit, url: 'http://idle.default:8080/' } }),
+    ).rejects.toThrow('fail before any fault')
+  })
+
   it('leaves out the idle end of a long run, but keeps its pods on their nodes', async () => {
     await engine.command([{ type: 'settle' }, { type: 'advance', by: '3m' }, { type: 'settle' }])
     await engine.state()

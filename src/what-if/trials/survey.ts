@@ -1,4 +1,5 @@
 // Sends visitors to an app until it works, and notes which workloads they need.
+import type { Service } from '../../api/generated/core-v1'
 import type { Gateway, HTTPRoute } from '../../api/generated/gateway-v1'
 import { isReady } from '../../api/machinery/conditions'
 import { containerStatusesOf } from '../../api/machinery/pod-containers'
@@ -7,6 +8,7 @@ import { splitKey } from '../../api/object'
 import type { Cluster } from '../../cluster/cluster'
 import { callsAnnotation } from '../../lab/calls/annotation'
 import { anyWorker, type TrafficResponse } from '../../lab/commands/commands'
+import { balancerAddresses } from '../../lab/entrances/addresses'
 import { findEntrances, isOpen, originOf, otherUrlsOf } from '../../lab/entrances/entrances'
 import { entryPointsOf } from '../../lab/entrances/entry-points'
 import { formatList } from '../../lab/explanations/words'
@@ -53,6 +55,7 @@ export async function surveyApp(
   const nodeHost = onlyNodeOf((await lab.state()).machines)?.ip ?? anyWorker
   const visit = chooseVisit(settled, wanted, nodeHost)
   if ('refusal' in visit) return visit
+  const isUnknownAddress = !isAppAddress(settled, visit.url)
   const stores = await writeRecords(host, settled)
 
   const [started] = await lab.command([startVisitors(visit)])
@@ -66,7 +69,7 @@ export async function surveyApp(
   await host.runFor(seconds(1) + halfInterval)
   const early = { start: await historyOf(host), health: healthOf(cluster) }
   const works = await host.runFor(startTimeout, () => log.isCalm)
-  if (!works) return { refusal: await explainFailure(host, visit, failure) }
+  if (!works) return { refusal: await explainFailure(host, visit, failure), isUnknownAddress }
   // Each trial replays the start, so it ends early if the rest has only confirmed that the app works.
   const isSame = !failure && healthOf(cluster) === early.health
 
@@ -88,6 +91,7 @@ export async function surveyApp(
     const status = `They get the status ${successes[0]?.status} before that.`
     return {
       refusal: `Visits to ${visit.url} reach no pod of the app. ${status} Choose another address in the Visitors menu or with --url. A redirect may need https://.`,
+      isUnknownAddress,
     }
   }
   return {
@@ -133,17 +137,33 @@ function isStarting(cluster: Cluster): boolean {
   })
 }
 
+const entryPointsIn = (objects: AppObjects) =>
+  entryPointsOf({
+    ingresses: objects.ingresses.all(),
+    gateways: objects.table<Gateway>('Gateway').all(),
+    routes: objects.table<HTTPRoute>('HTTPRoute').all(),
+  })
+
+/** Whether a URL has the name, an address or a node port of a Service, or a host of an Ingress or Gateway. */
+function isAppAddress(objects: AppObjects, url: string): boolean {
+  const [, host = '', port] = /\/\/\[?(.*?)\]?(?::(\d+))?$/.exec(originOf(url)) ?? []
+  const isAtService = (service: Service) =>
+    [service.spec?.clusterIP, ...balancerAddresses(service)].includes(host) ||
+    service.spec?.ports?.some(({ nodePort }) => nodePort === Number(port))
+  return (
+    objects.serviceAt(host, 'default') !== undefined ||
+    objects.services.all().some(isAtService) ||
+    entryPointsIn(objects).some(({ urls }) => urls.some((one) => one.split(/[:/]/)[0] === host))
+  )
+}
+
 function chooseVisit(
   objects: AppObjects,
   wanted: Visit | string | undefined,
   nodeHost: string,
 ): Visit | NoReport {
   if (typeof wanted === 'object') return wanted
-  const entryPoints = entryPointsOf({
-    ingresses: objects.ingresses.all(),
-    gateways: objects.table<Gateway>('Gateway').all(),
-    routes: objects.table<HTTPRoute>('HTTPRoute').all(),
-  })
+  const entryPoints = entryPointsIn(objects)
   const all = findEntrances({ ...objects, entryPoints }, { nodeHost, isRanked: true })
   const open = all.filter((one, index) => isOpen(one, index, objects) && one.urls.length > 0)
   if (wanted !== undefined) {
