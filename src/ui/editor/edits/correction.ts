@@ -4,6 +4,7 @@ import type { Session } from '../../session/owners/session'
 import { notify } from '../../session/view/ui-state'
 import type { Correction } from '../../session/work/editor-link'
 import type { Tab } from '../tabs/tab-storage'
+import { findTab } from '../tabs/tabs'
 
 /** Both spellings are a word, or a selector such as `app=web,tier=db` that begins at or below `line`. */
 interface Typo {
@@ -45,7 +46,11 @@ export async function editTab(
 ): Promise<void> {
   const { enqueue, replaceText } = await import('./replace-text')
   const replace = (texts: readonly [string, string]) =>
-    enqueue(session.page, () => replaceText(session, name, texts))
+    enqueue(session.page, async () => {
+      // A second press of the same button finds its edit already made.
+      const isMade = findTab(session.page, name)?.text === texts[1]
+      return !isMade && replaceText(session, name, texts)
+    })
   const undo = async () => {
     if (await replace([after, before])) notify(session.page, `${undone} in ${name}.`)
   }

@@ -47,7 +47,8 @@ export function RepairBar({ editor, review }: Props) {
       <Button
         className="h-6 max-w-1/2 shrink-0 px-2 text-xs"
         disabled={!isCurrent}
-        onClick={() => makeEdit(session, review.text, edit)}
+        // The second click of a double click could land on the next offer.
+        onClick={({ detail }) => detail < 2 && makeEdit(session, review.text, edit)}
         data-testid={offer?.isRepair ? 'repair' : 'suggested-value'}
       >
         <span className="truncate">{edit.label}</span>

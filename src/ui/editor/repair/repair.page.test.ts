@@ -1,3 +1,4 @@
+import { fireEvent } from '@testing-library/dom'
 import { expect, it } from 'vitest'
 import { renderPage } from '../../../testing/page/page'
 import { setExercise } from '../../session/teaching/spoilers'
@@ -36,10 +37,18 @@ it('repairs a slip on request, blames no other line, and suggests a value', asyn
   expect(page.texts('line-note').join()).not.toContain('no pods')
   await page.click('apply')
   await page.shows(() => expect(page.text('messages')).toContain("isn't valid YAML. line 10"))
-  await page.click('repair')
+  // The second press arrives before the first one has changed the text.
+  fireEvent.click(page.get('repair'))
+  fireEvent.click(page.get('repair'))
   await page.shows(() => expect([page.has('repair'), page.has('messages')]).toEqual([false, false]))
+  expect(page.text('notice')).toContain('Changed line 10')
   await page.click('undo')
   await offers('Line 10')
+
+  // The second click of a double click would land on the next offer's button.
+  fireEvent.click(page.get('repair'), { detail: 2 })
+  await page.wait(1000)
+  expect(page.text('notice')).toContain('Restored line 10')
 
   // The API server names the Pod's metadata, and creates the Service.
   await page.write(manifest.replace('  name: web\n  labels:\n  ', 'name: web\nlabels:\n'))
