@@ -31,6 +31,16 @@ it('offers a failed Apply until its text changes, and quotes the line at fault',
   vi.mocked(page.owner.features.editor!.findOrigin).mockRestore()
   await page.shows(() => expect(page.text('verdict')).toMatch(/Image not found.*ngnix:1.27/))
   expect(page.get('verdict').className).toContain('tone-red')
+
+  // A direction override in a name would reverse the rest of each message.
+  const role = 'apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: a\u202eb}\n'
+  await page.apply(role)
+  await page.until(() => expect(page.text('messages')).toContain('/a\\u202eb created'))
+  await page.advance('5s')
+  expect(page.text('narrator')).toContain('a\\u202eb')
+  expect(page.text('narrator')).not.toContain('\u202e')
+  await page.click('undo')
+  await page.until(() => expect(page.text('notice')).toContain('/a\\u202eb deleted'))
 })
 
 it('opens a manifest that is pasted on the stage, and names tabs after pasted apps', async () => {

@@ -1,6 +1,7 @@
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { Button } from '../base/controls/button'
+import { escapeDirectionControls } from '../base/direction-controls'
 import { useWindowWidth } from '../base/window-width'
 import { showOnStage } from '../commands/go-to'
 import { NoticeText } from '../commands/notice-line'
@@ -67,7 +68,7 @@ export function Narrator() {
               )}
               {message.more && (
                 <p data-testid="account" className="text-muted">
-                  {withShortPodNames(message.more)}
+                  {escapeDirectionControls(withShortPodNames(message.more))}
                 </p>
               )}
               {hasOwnButtons(message) && <MessageButtons message={message} />}

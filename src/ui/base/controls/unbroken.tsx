@@ -1,6 +1,9 @@
-/** Renders text without line breaks inside hyphenated names such as `worker-3`. */
+import { escapeDirectionControls } from '../direction-controls'
+
+/** Renders a sentence with names. A name such as `worker-3` doesn't break, and can't reverse the rest. */
 export function Unbroken({ text }: { readonly text: string }) {
-  return text.split(/(\S+-\S+)/).map((part, index) =>
+  const parts = escapeDirectionControls(text).split(/(\S+-\S+)/)
+  return parts.map((part, index) =>
     index % 2 === 0 ? (
       part
     ) : (

@@ -3,6 +3,7 @@ import { Suspense, useEffect, useEffectEvent, useState } from 'react'
 import { Button } from '../../base/controls/button'
 import { CloseButton } from '../../base/controls/close-button'
 import { ManualLink } from '../../base/controls/manual-link'
+import { escapeDirectionControls } from '../../base/direction-controls'
 import { lazyComponent } from '../../base/loading/lazy-component'
 import { ForbiddenHelp } from '../../commands/access/forbidden-help'
 import { CorrectionButton } from '../../commands/correction-button'
@@ -135,7 +136,8 @@ interface ItemProps extends Pick<Props, 'onGoTo' | 'onCreateNamespace' | 'onRecr
 
 function MessageItem({ message, onGoTo, onCreateNamespace, onRecreate }: ItemProps) {
   const page = usePage()
-  const { tone, text, range, subject, immutablePath } = message
+  const { tone, range, subject, immutablePath } = message
+  const text = escapeDirectionControls(message.text)
   const [, missingNamespace] = /namespaces "([a-z0-9-]+)" not found/.exec(text) ?? []
   const Icon = ICONS[tone]
   return (

@@ -1,3 +1,4 @@
+import { escapeDirectionControls } from '../../base/direction-controls'
 import { small } from '../../base/window-width'
 import type { Page } from '../owners/page'
 import { pageStore, runStore } from '../owners/stores'
@@ -116,5 +117,8 @@ export function notify(page: Page, text: string, tone: Notice['tone'] = 'plain')
 
 export function postNotice(page: Page, content: Pick<Notice, 'text' | 'tone' | 'action'>): void {
   lastNoticeId += 1
-  noticeStore(page).setState({ notice: { ...content, id: lastNoticeId, atMs: performance.now() } })
+  const text = escapeDirectionControls(content.text)
+  noticeStore(page).setState({
+    notice: { ...content, text, id: lastNoticeId, atMs: performance.now() },
+  })
 }
