@@ -116,6 +116,13 @@ test('the keyboard alone builds a homework with an own image', async ({ page }) 
 
   await page.getByTestId('apply').press('Enter')
   await expect(page.locator('.added-line')).toHaveCount(0)
+  await test.step('an input method ends the notes without an error', async () => {
+    await page.getByTestId('editor').getByRole('textbox').press('ControlOrMeta+End')
+    await keyboard.insertText('# several characters at once')
+    await expect(page.getByTestId('editor')).toContainText(/at\sonce/)
+    await expect(page.locator('.added-note')).toHaveCount(0)
+    expect(await page.pageErrors()).toEqual([])
+  })
   await playground.settle()
   await playground.expectReady('worker-', 3)
   await page.getByTestId('visitors-toggle').press('Enter')

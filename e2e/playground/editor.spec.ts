@@ -235,15 +235,16 @@ test('getting text into the editor', async ({ page }) => {
   await test.step('partners are framed, and completion goes on from a field to its values', async () => {
     const { keyboard } = page
     const suggestion = page.locator('.suggest-widget.visible .monaco-list-row').first()
-    const accept = async (typed: string, suggested: string) => {
+    const suggest = async (typed: string, suggested: string, ...keys: string[]) => {
       await keyboard.type(typed)
       await expect(suggestion).toHaveAttribute('aria-label', new RegExp(`^${suggested}(,|$)`))
-      await keyboard.press('Enter')
+      for (const key of keys) await keyboard.press(key)
     }
+    const accept = (typed: string, suggested: string) => suggest(typed, suggested, 'Enter')
     const pod = 'apiVersion: v1\nkind: Pod\nmetadata: {name: reader, labels: {app: reader}}\n'
     await editor.write(`${pod}spec:\n  containers:\n  - name: main\n    envFrom:\n    - c`)
     await accept('onf', 'configMapRef')
-    await accept('ty', 'typed')
+    await suggest('ty', 'typed', 'Tab')
     await expect(editor.text).toContainText(/configMapRef:\s+name:\styped/)
 
     await editor.write(`${pod}---\napiVersion: v1\nkind: Service\nmetadata: {name: reader}\n`)
@@ -253,6 +254,17 @@ test('getting text into the editor', async ({ page }) => {
     await accept('selec', 'selector')
     await accept('', 'app: reader')
     await expect(page.locator('.monaco-editor .partner')).toHaveCount(2)
+
+    // Enter keeps a typed name, but accepts a chosen one, and completes one of a field's fixed values.
+    const service =
+      'apiVersion: v1\nkind: Service\nmetadata: {name: s}\nspec:\n  selector:\n    app:'
+    await editor.write(`${pod}---\n${service}`)
+    await suggest(' read', 'reader', 'Enter', 'Backspace')
+    await accept('type: NodeP', 'NodePort')
+    await expect(editor.text).toContainText(/app:\sread\s+type:\sNodePort$/)
+    await editor.write(`${pod}---\n${service}`)
+    await suggest(' read', 'reader', 'ArrowDown', 'Enter')
+    await expect(editor.text).toContainText(/selector:\s+app:\sreader$/)
   })
 
   await test.step('the terminal leaves the text its room, and the summary stands for the results', async () => {

@@ -117,6 +117,8 @@ test('the terminal and the editor', async ({ page, context }) => {
     await expect(shell.screen).toContainText('deployment.apps/tea edited')
     await playground.settle()
     await playground.expectDeployed('tea', 3)
+    // Each save has closed a tab whose completions were still on their way.
+    expect(await page.pageErrors()).toEqual([])
 
     await shell.run('kubectl exec -it deploy/web -- bash', 'root@web-')
     await shell.run('echo green > /usr/share/nginx/html/index.html; hostname -i > /tmp/ip; exit')

@@ -33,15 +33,12 @@ export function followAdditions(page: Page, editor: Editor, shownTab: () => stri
     const model = editor.getModel()
     const all = (model && trackedOf.get(model)) ?? []
     const gone = all.filter((tracked) => !isKept(tracked, model!))
-    model?.deltaDecorations(
-      gone.map(({ id }) => id),
-      [],
-    )
-    if (model && gone.length > 0)
-      trackedOf.set(
-        model,
-        all.filter((one) => !gone.includes(one)),
-      )
+    if (model && gone.length > 0) {
+      const kept = all.filter((one) => !gone.includes(one))
+      // Removing a decoration delivers Monaco's queued events, which may call this function again.
+      trackedOf.set(model, kept)
+      editor.removeDecorations(gone.map(({ id }) => id))
+    }
     drawNotes()
   }
   const take = () => {

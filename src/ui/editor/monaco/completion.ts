@@ -67,8 +67,9 @@ export function withMatchingKindsFirst(
       const scratch = documentAlone(model, position.lineNumber)
       const asked = provider.provideCompletionItems(scratch ?? model, position, context, token)
       const list = await Promise.resolve(asked).finally(() => scratch?.dispose())
-      if (!list) return list
-      const { Class, Module } = monaco.languages.CompletionItemKind
+      // The tab may have closed meanwhile, as that of `kubectl edit` does when it is saved.
+      if (!list || model.isDisposed()) return undefined
+      const { Class, EnumMember, Module, Value } = monaco.languages.CompletionItemKind
       const kinds = kindsOf()
       const seen = new Set<string>()
       const partner = adjacentTypeMetaLine(model, position.lineNumber)
@@ -88,8 +89,11 @@ export function withMatchingKindsFirst(
         return true
       })
       const ordered = suggestions.map((item) => {
-        const rank = matchesPartner(nameOf(item.label)) ? 0 : 1
-        return { ...simplifyItem(item), sortText: `${rank}${item.sortText ?? ''}` }
+        const fits = matchesPartner(nameOf(item.label))
+        // Enter completes the beginning of an enum member, but never replaces a typed `Value`.
+        const isAllowedValue = fits && item.kind === Value && item.detail !== 'Default value'
+        const kind = isAllowedValue ? EnumMember : item.kind
+        return { ...simplifyItem(item), kind, sortText: `${fits ? 0 : 1}${item.sortText ?? ''}` }
       })
       return { ...list, suggestions: ordered }
     },

@@ -16,7 +16,7 @@ async function quickFixTitles(word: string, titles: readonly string[]): Promise<
   }
   const provider = { provideCodeActions: () => ({ actions: [rewrite, ...actions], dispose() {} }) }
   const args = [
-    { getValueInRange: () => word },
+    { getValueInRange: () => word, isDisposed: () => false },
     {},
     { markers: [{}] },
     {},

@@ -16,7 +16,7 @@ export function withClosestCorrections(provider: CodeActionProvider): CodeAction
     async provideCodeActions(model, range, context, token) {
       const [marker] = context.markers
       const list = await provider.provideCodeActions(model, range, context, token)
-      if (!marker || !list) return undefined
+      if (!marker || !list || model.isDisposed()) return undefined
       const word = model.getValueInRange(marker)
       const candidates = list.actions
         .filter(({ title, edit }) => edit?.edits.some((edit) => textOf(edit) === title))

@@ -7,6 +7,7 @@ import { tabsStore } from '../tabs/tabs'
 import type { Handover, TextEditor, TextEditorOptions } from '../text/text-editor'
 import { followVimSetting } from '../vim/vim-setting'
 import { followAdditions } from './added-lines'
+import { keepTypedValue } from './keep-typed-value'
 import {
   currentRange,
   dropErrors,
@@ -116,6 +117,8 @@ export function createManifestEditor(page: Page, options: TextEditorOptions): Te
     )
     onChange(shown.id, text)
   })
+  // This comes first, because an addition's blanks leave Enter to a list that is still open.
+  keepTypedValue(editor)
   followAdditions(page, editor, () => shown.id)
   followVimSetting(page, editor, options.statusBar)
   const lineMarks = editor.createDecorationsCollection()

@@ -53,10 +53,11 @@ function completeValues(editor: Editor, complete: Complete): () => void {
       if (model !== editor.getModel()) return undefined
       const found = await complete(model.getValue(), { line, column })
       if (!found) return undefined
+      const { Property, Value } = monaco.languages.CompletionItemKind
       const suggestions = found.values.map(({ text, detail }, index) => ({
         label: text.replace(/: $/, ''),
         detail,
-        kind: monaco.languages.CompletionItemKind.Value,
+        kind: text.includes(': ') ? Property : Value,
         insertText: text,
         sortText: `0${String(index).padStart(4, '0')}`,
         range: rangeOf(found.word),

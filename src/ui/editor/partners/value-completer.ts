@@ -61,7 +61,7 @@ export function valueCompleter(
   }
 }
 
-/** Enter accepts a suggestion, so a looser match would replace a new name that is fully typed. */
+/** A looser match would list unrelated values while the user types a new name. */
 function beginsWith(text: string, typed: string): boolean {
   return `/${text.replace(/^"/, '')}`.toLowerCase().includes(`/${typed.toLowerCase()}`)
 }
