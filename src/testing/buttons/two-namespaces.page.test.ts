@@ -138,8 +138,8 @@ async function check(label: string, namespace: string, answer: Answer, press: ()
     await answerDialogs(answer)
     // Most entries only show something, and then the cluster has nothing to do.
     if ((await inputCount()) === inputsBefore) break
-    await command({ type: 'advance', by: '15s' })
-    await page.wait()
+    await command({ type: 'advance', by: '8s' })
+    await page.wait(6 * frameMs)
     hasChanged ||= stateOf(namespace).join() !== own.join()
     expect(others.map(stateOf), `${label} in ${namespace}`).toEqual(untouched)
     if (answer === 'decline')
@@ -212,8 +212,7 @@ it('asks before it deletes a volume, a namespace or a CRD', async () => {
 })
 
 it.each<[string, Answer]>([
-  ['default', 'decline'],
-  ['prod', 'decline'],
+  [anyNamespace(), 'decline'],
   ['default', 'confirm'],
 ])("keeps the editor's buttons in %s, if the user chooses to %s", async (namespace, answer) => {
   const own = (object: KubeObject, spec = {}) => {

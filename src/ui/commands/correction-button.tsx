@@ -26,7 +26,8 @@ export function CorrectionButton({ correction, className = 'mt-1 flex' }: Props)
       title={`Change ${correction.wrong} to ${correction.right} in line ${correction.line}`}
       onClick={(event) => {
         event.stopPropagation()
-        correction.run()
+        // The second click of a double click could land on the next correction.
+        if (event.detail < 2) correction.run()
       }}
       data-testid="correction"
     >

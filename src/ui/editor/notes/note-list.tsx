@@ -2,6 +2,7 @@ import './notes.css'
 import { Check, CircleHelp, Clock, History, Pencil, TriangleAlert, X } from 'lucide-react'
 import { type KeyboardEvent, useId, useLayoutEffect } from 'react'
 import { createPortal } from 'react-dom'
+import { escapeDirectionControls } from '../../base/direction-controls'
 import { CorrectionButton } from '../../commands/correction-button'
 import type { Correction, Draft } from '../../session/work/editor-link'
 import type { NoteSurface } from '../text/text-editor'
@@ -86,7 +87,9 @@ interface NoteProps {
 }
 
 function Note({ note, isEntry, correction }: NoteProps) {
-  const { line, type, state, text, detail, message, command } = note
+  const { line, type, state, message, command } = note
+  const text = escapeDirectionControls(note.text)
+  const detail = note.detail && escapeDirectionControls(note.detail)
   const id = useId()
   return (
     <li
