@@ -2,12 +2,14 @@
 import type { App } from '../../../additions/addition'
 import { LIVE_KINDS } from '../../../additions/offers'
 import type { KubeObject } from '../../../api/object'
+import { stepFiles } from '../../../lessons/format/moves'
 import type { ManifestError } from '../../commands/manifest/parse-manifest'
 import { idOf } from '../../kinds/graph/node-id'
 import { graphOf } from '../../kinds/graph/source'
 import { reflectOtherKinds } from '../../session/objects/other-kinds'
 import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
+import { lessonStore } from '../../session/teaching/open-lesson'
 import { type Draft, editorLinkOf } from '../../session/work/editor-link'
 import { hasRemedies } from '../../session/work/has-remedies'
 import { fileTabs } from '../awaited/awaited'
@@ -72,10 +74,24 @@ export async function readFile(session: Session, { name, text }: NamedText): Pro
   const ofApp = editorLinkOf(session)
     .drafts.get()
     .filter(({ file }) => file !== undefined && file !== name)
-  const otherDrafts = [...ofApp, ...others.flatMap((other) => other.drafts)]
-  const otherFiles = [...new Map(otherDrafts.map(({ object }) => [idOf(object), object])).values()]
+  const ofTabs = others.flatMap((other, at) => draftsInUse(session, tabs[at]!, other.drafts))
+  const byId = new Map([...ofApp, ...ofTabs].map(({ object }) => [idOf(object), object]))
+  for (const { object } of drafts) byId.delete(idOf(object))
+  const otherFiles = [...byId.values()]
   const app = appOf(session, { file: drafts.map(({ object }) => object), otherFiles })
   return { name, text, drafts, error, app }
+}
+
+/**
+ * Returns the objects of another tab that belong to the user's app. In a lesson, a tab that the lesson
+ * didn't provide may be from an earlier attempt, so only its applied objects count.
+ */
+function draftsInUse(session: Session, tab: Tab, drafts: readonly Draft[]): readonly Draft[] {
+  const { open } = lessonStore(session.page).getState()
+  if (!open || open.lesson.steps.flatMap(stepFiles).some(({ name }) => name === tab.name))
+    return drafts
+  const applied = new Set(graphOf(session).objects.get().map(idOf))
+  return drafts.filter(({ object }) => applied.has(idOf(object)))
 }
 
 export function appOf(session: Session, files: Pick<App, 'file' | 'otherFiles'>): App {
