@@ -29,6 +29,12 @@ spec:
             - containerPort: 80
 `
 
+const ownService = `apiVersion: v1
+kind: Service
+metadata: { name: wordpress }
+spec: { selector: { app: wordpress }, ports: [{ port: 80 }] }
+`
+
 const lesson = lessonsOf('lesson').find(({ id }) => id === 'build-an-app')!
 const tabsOf = (page: Rendered) => page.owner.editor.files().filter(({ text }) => text !== '')
 const showsStep = (page: Rendered, step: number) =>
@@ -77,4 +83,33 @@ it("keeps the learner's tab when another step is opened", async () => {
   await page.click(page.all('lesson-choice')[0]!)
   await page.click('apply')
   await page.until(() => expect(page.get('lesson').dataset.phase).toBe('done'))
+})
+
+it('has one WordPress after Add and Solution, also next to the tab of an earlier attempt', async () => {
+  const page = await renderPage({ hash: '#lesson=build-an-app', windowWidth: 1366 })
+  const blog = () => tabsOf(page).find(({ name }) => name === 'blog.yaml')?.text
+  const add = async (id: string, submenu?: string) => {
+    await page.click(page.all('lesson-choice')[0]!)
+    await page.click('add')
+    if (submenu) await page.click(page.role('menuitem', new RegExp(submenu)))
+    await page.click(await page.shows(() => page.select(`[role="menuitem"][data-add="${id}"]`)))
+  }
+  const expectSolutionToKeep = async (added: string) => {
+    await page.shows(() => expect(blog()).toContain(added))
+    const before = blog()
+    await page.click(page.role('button', 'Solution'))
+    await page.click('lesson-run')
+    await page.until(() => expect(page.get('lesson').dataset.phase).toBe('done'))
+    expect(blog()).toBe(before)
+  }
+  await showsStep(page, 1)
+  const earlier = `${own}---\n${ownService}`
+  page.owner.editor.open('my-blog.yaml', earlier)
+  page.owner.editor.showFile('blog.yaml')
+  await add('wordpress', 'A web app')
+  await expectSolutionToKeep('name: wordpress\nspec:')
+  await page.click('lesson-next')
+  await showsStep(page, 2)
+  await add('service')
+  await expectSolutionToKeep('kind: Service\nmetadata:\n  name: wordpress\n')
 })
