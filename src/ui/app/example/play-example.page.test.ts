@@ -122,7 +122,7 @@ it('returns to a lesson after ten examples of a class, and after a reload', asyn
   expect(await ownStateOf(page)).toEqual(before)
 })
 
-it("takes a student's vote as the example's prediction", async () => {
+it("CL21 takes a student's vote as the example's prediction, and marks no other choice", async () => {
   const page = await renderPage({ spec })
   const membership = { code: 'c', key: 'k', name: 'Ada' }
   const client = new StudentClient({ openSocket: () => expect.fail(), membership, save() {} })
@@ -132,7 +132,41 @@ it("takes a student's vote as the example's prediction", async () => {
   const poll = { id: 'p', step: 'example:pod 0', question: '?', choices: [], isSecondRound: false }
   client.store.setState({ board: { poll } })
   client.vote(1)
-  await page.shows(() => expect(frontLessonOf(page.owner)?.answer).toBe(1))
+  const answer = () => frontLessonOf(page.owner)?.answer
+  await page.shows(() => expect(answer()).toBe(1))
+
+  client.store.setState({ board: { poll: { ...poll, isClosed: true } } })
+  await page.click(page.within(page.all('example-choice')[0]!).select('button'))
+  expect(answer()).toBe(1)
+
+  // The teacher plays the example again, while the student has stayed in it.
+  client.store.setState({ board: { poll: { ...poll, id: 'again' } } })
+  await page.wait()
+  expect([answer(), client.store.getState().membership.vote?.poll]).toEqual([undefined, 'p'])
+})
+
+it("applies the user's edit of its file, and retries a stuck step without it", async () => {
+  const page = await renderPage({ spec, hash: '#example=no-command' })
+  const session = () => frontLessonOf(page.owner)!.session
+  const appFile = () =>
+    session()
+      .page.editor.files()
+      .find(({ name }) => name === 'app.yaml')!
+  await untilShown(page, 'no-command', 'intro')
+  await page.click('example-next')
+  await page.click('example-edit')
+  await page.write(appFile().text.replaceAll('lost', 'mine'))
+  await page.click('example-next')
+  await page.shows(() => expect(page.pods({ name: /^mine-/ })).toHaveLength(1))
+  expect(page.text('narrator')).toContain('This step uses your edit of app.yaml')
+
+  await page.click('example-next')
+  await page.shows(() => page.get('example-panel', { stuck: 'true' }))
+  await page.click('example-next')
+  await untilShown(page, 'no-command', 'task')
+  expect(appFile().text).toContain('name: lost')
+  await page.click('example-next')
+  await page.shows(() => expect(page.pods({ name: /^lost-/ })).toHaveLength(1))
 })
 
 it('offers no example during a challenge, and plays only one that the teacher sends', async () => {

@@ -1,6 +1,8 @@
 // Plays an example on a page of its own, in front of the user's.
 import { parseJson } from '../../../class/messages'
 import { findExample, loadExample } from '../../../lessons/examples/catalog'
+import type { LessonFile } from '../../../lessons/format/lesson'
+import { solutionMoves } from '../../../lessons/format/moves'
 import { parseLesson } from '../../../lessons/format/parse-lesson'
 import { clickerMoveOf } from '../../base/input/clicker'
 import { isInOverlay } from '../../base/input/shortcut-handler'
@@ -28,7 +30,12 @@ import {
   leaveExample,
   storedExampleText,
 } from '../../session/teaching/open-example'
-import { isExamRunning, type LessonSource, lessonStore } from '../../session/teaching/open-lesson'
+import {
+  isExamRunning,
+  type LessonSource,
+  lessonStore,
+  stepOf,
+} from '../../session/teaching/open-lesson'
 import { storyStore } from '../../session/teaching/story-state'
 import { notify } from '../../session/view/ui-state'
 import { commonFeatures } from '../common-features'
@@ -102,15 +109,23 @@ function show(page: Page): void {
     const { open } = playbackStore(page).getState()
     if (open && !hasRun(open) && open.answer !== answer) playerOf(page).playback?.update({ answer })
   }
+  let files: readonly LessonFile[] = []
   const publish = (open: PlayedStep | undefined, before?: PlayedStep) => {
     store.setState({ shown: { page, step: open, predict } })
+    // Retry discards the stuck step's cluster. The user's edit may be why its goals weren't met.
+    if (!open && before?.isStuck) restoreTabs(page, files)
     if (!open || (open.status.step === before?.status.step && open.slide === before.slide)) return
     storeExample({ source: open.source, step: open.status.step })
-    updateTabs(page, open)
+    const earlierFiles = files
+    files = filesAt(open.lesson, { step: open.status.step, hasRun: hasRun(open) })
+    updateTabs(page, files, earlierFiles)
+    if (open.slide === 'run' && before?.slide !== 'answer') reportEdits(page, open)
   }
   void flushRun(home)
   // Otherwise the user's terminal would take the focus when it comes back into view.
   shellStore(home.shown).setState({ takesFocus: false })
+  // A step saves all tabs as files, so the editor must not begin with an unrelated manifest.
+  page.editor.closeStarter()
   keepEdits(page)
   store.setState({ opening: undefined })
   earlier?.close()
@@ -125,11 +140,27 @@ function show(page: Page): void {
   addEventListener('hashchange', onLink, { signal: page.ended })
 }
 
-/** A file that the user has opened with Edit follows the step's own change. */
-function updateTabs(page: Page, open: PlayedStep): void {
-  const moment = { step: open.status.step, hasRun: hasRun(open) }
-  for (const { name, text, change } of filesAt(open.lesson, moment))
-    if (change && findTab(page, name)) provideVersion(page, name, text)
+/** A file that the user has opened with Edit follows the example's own changes, also backward. */
+function updateTabs(page: Page, files: readonly LessonFile[], before: readonly LessonFile[]): void {
+  for (const { name, text } of files) {
+    const isChanged = before.find((file) => file.name === name)?.text !== text
+    if (isChanged && findTab(page, name)) provideVersion(page, name, text)
+  }
+}
+
+/** Gives the open files the example's text again. An edited tab is kept under another name. */
+function restoreTabs(page: Page, files: readonly LessonFile[]): void {
+  for (const { name, text } of files) if (findTab(page, name)) page.editor.provideFile(name, text)
+}
+
+/** Warns if the step's commands read an edited file, because the example describes the original. */
+function reportEdits(page: Page, open: PlayedStep): void {
+  const words = solutionMoves(stepOf(open)).flatMap((move) =>
+    move.type === 'script' ? move.text.split(/[\s=]+/) : [],
+  )
+  const edited = page.editor.userFiles().find(({ name }) => words.includes(name))
+  if (!edited) return
+  notify(page, `This step uses your edit of ${edited.name}. The example describes the original.`)
 }
 
 /** A press while the example starts counts too. Explain, the editor and dialogs keep these keys. */

@@ -3,6 +3,7 @@ import { splitCommands } from '../../../lessons/format/script'
 import { runLab } from '../../commands/lab'
 import { PromptDetector } from '../../commands/shell/prompt-detector'
 import { ShellConnection } from '../../commands/shell/shell-connection'
+import { saveTabs } from '../../commands/shell/tab-files'
 import type { Session } from '../../session/owners/session'
 import { outputRecorder } from '../command-output'
 
@@ -45,11 +46,21 @@ export class ScriptShell {
   /** Publishes each command's output in `useCommandOutputs`. Resolves early if the shell ends. */
   async play(moves: readonly Move[]): Promise<void> {
     if (!(await this.#prompt.wait())) return
+    const edited = await this.#saveEdits()
     for (const move of moves) {
-      if (move.type === 'file')
+      if (move.type === 'script')
+        for (const { text, line } of typedCommands(move)) await this.#type(text, line)
+      else if (!edited.includes(move.name))
         await runLab(this.#session, [{ type: 'writeFile', path: move.name, text: move.text }])
-      else for (const { text, line } of typedCommands(move)) await this.#type(text, line)
     }
+  }
+
+  /** Writes an example's tabs to their files, as the terminal does. Returns the edited ones' names. */
+  async #saveEdits(): Promise<readonly string[]> {
+    const { page } = this.#session
+    if (!page.isExample) return []
+    await saveTabs(this.#session)
+    return page.editor.userFiles().map(({ name }) => name)
   }
 
   async #type(command: string, line: number): Promise<void> {
