@@ -17,6 +17,8 @@ export function isAskedInLesson(poll: Poll, open: OpenLesson): boolean {
 }
 
 export function syncPredictions(page: Page, client: StudentClient): void {
+  /** The example's page and step whose prediction has last counted as a vote. */
+  let counted: string | undefined
   const sync = (before?: OpenLesson) => {
     const [open, { opening }] = [frontLessonOf(page), lessonStore(page).getState()]
     const { shown: example } = exampleStore(page).getState()
@@ -27,15 +29,20 @@ export function syncPredictions(page: Page, client: StudentClient): void {
     const voted = vote?.poll === poll.id ? vote.choice : undefined
     const isJustChosen =
       isHere && before && questionOf(before) === poll.step && before.answer !== open.answer
+    const place = isHere && example ? `${example.page.id} ${poll.step}` : undefined
+    if (place && voted !== undefined) counted = place
+    const isRepeated = poll.isSecondRound || (place !== undefined && place === counted)
     if (isJustChosen && typeof open.answer === 'number') {
-      if (open.answer !== voted) client.vote(open.answer)
-    } else if (voted === undefined && !poll.isSecondRound) {
+      // A closed vote can't change, so an example goes on marking the choice that was counted.
+      if (poll.isClosed) example?.predict(voted)
+      else if (open.answer !== voted) client.vote(open.answer)
+    } else if (voted === undefined && !isRepeated) {
       const [lessonId = '', step] = poll.step.split(' ')
       const stored = progressIn(page, lessonId).steps[Number(step)]?.prediction
       const answer = isHere ? open.answer : lessonId === open.source.id && stored
       if (typeof answer === 'number') client.vote(answer)
     } else if (isHere && example) {
-      // The example's choices are the ballot, so a second round begins with none chosen.
+      // The example's choices are the ballot, so a repeated vote begins with none chosen.
       if (!poll.isClosed || open.answer === undefined) example.predict(voted)
     } else if (isHere && voted !== undefined) answerQuestion(page, voted)
   }

@@ -1,9 +1,10 @@
 import '../../join/class.css'
 import { useStore } from 'zustand'
+import type { Poll } from '../../../class/state'
 import type { StudentClient } from '../../../class/student-client'
 import { Button } from '../../base/controls/button'
 import { small } from '../../base/window-width'
-import { Ballot } from '../../join/ballot'
+import { Ballot, letterOf } from '../../join/ballot'
 import { useClassProblem } from '../../join/class-status'
 import { usePage } from '../../session/owners/contexts'
 import { lessonTabStore } from '../../session/teaching/lesson-tab'
@@ -49,13 +50,21 @@ export default function StudentLayer() {
 function Question({ client }: { readonly client: StudentClient }) {
   const poll = useStore(client.store, ({ board }) => board.poll)
   const isInLesson = lessonStore.use(({ open }) => poll && open && isAskedInLesson(poll, open))
-  if (!isInLesson) return <Ballot client={client} />
-  if (poll?.isClosed) return null
+  const vote = useStore(client.store, ({ membership }) => membership.vote)
+  if (!poll || !isInLesson) return <Ballot client={client} />
   return (
     <p role="status" className="class-note tone-blue">
-      {poll?.isSecondRound ? 'Second vote.' : 'The class is voting.'} Your prediction is your vote.
+      {describeVote(poll, vote?.poll === poll.id ? vote.choice : undefined)}
     </p>
   )
+}
+
+/** `choice` is undefined if the student hasn't voted. */
+function describeVote({ isClosed, isSecondRound }: Poll, choice: number | undefined): string {
+  const voted = choice === undefined ? undefined : `You voted for ${letterOf(choice)}.`
+  if (isClosed) return `The vote is closed. ${voted ?? "You didn't vote."}`
+  const round = isSecondRound ? 'Second vote.' : 'The class is voting.'
+  return `${round} ${voted ?? 'Your prediction is your vote.'}`
 }
 
 function ClassOffers({ client }: { readonly client: StudentClient }) {
