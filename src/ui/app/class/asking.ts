@@ -18,14 +18,15 @@ import { exampleStore, frontLessonOf } from '../../session/teaching/open-example
 import { lessonStore, type OpenLesson, stepOf } from '../../session/teaching/open-lesson'
 import { presenterStore } from '../../session/view/presenter-mode'
 import { teacherOf } from './teacher'
-import { type Teaching, teachingStore, type VotedAction } from './teaching'
-
-type Asked = NonNullable<Teaching['asked']>
+import { type Asked, teachingStore, type VotedAction } from './teaching'
 
 export const startAsking = perHome((page) => {
   const { asked } = teachingStore(page).getState()
   if (asked) votesStore(page).setState({ [asked.question]: asked.votes })
-  const sync = () => publish(page, nextAsked(page))
+  const sync = () => {
+    publish(page, nextAsked(page))
+    clearEarlierVotes(page)
+  }
   for (const store of [exampleStore, lessonStore, presenterStore, votesStore, comparisonsStore]) {
     store(page).subscribe(sync)
   }
@@ -37,7 +38,13 @@ export const startAsking = perHome((page) => {
   sync()
 })
 
-/** A question opens when presenter mode shows it to a class, and closes when its step runs. */
+/** Whether the vote has ended because its step ran. Unlike one that the teacher closed, it never reopens. */
+const isFinished = ({ poll, votes }: Asked): boolean => poll?.isClosed === true && !votes.isClosed
+
+/**
+ * A question opens when presenter mode shows it to a class, and closes when its step runs. If the step
+ * is played again, it gets a new vote.
+ */
 function nextAsked(page: Page): Asked | undefined {
   const { asked } = teachingStore(page).getState()
   const { shown: example } = exampleStore(page).getState()
@@ -46,12 +53,12 @@ function nextAsked(page: Page): Asked | undefined {
   const isReloading = !info || (!open && !example && lessonTabStore(page).getState().isOpen)
   if (isReloading) return asked
   const prediction = open && stepOf(open).prediction
-  const withdrawn = asked && { ...asked, poll: undefined }
+  const withdrawn = asked && !isFinished(asked) ? { ...asked, poll: undefined } : undefined
   if (!open || !prediction) return withdrawn
   const question = questionOf(open)
   const online = onlineIn(room).length
-  const isNew = asked?.question !== question
   const hasRun = !showsQuestion(open)
+  const isNew = asked?.question !== question || (isFinished(asked) && !hasRun)
   if (isNew && !(!hasRun && presenterStore(page).getState().on && online > 0)) return withdrawn
   const id = isNew ? randomCode(12) : asked.id
   const before = isNew ? NO_VOTES : (votesStore(page).getState()[question] ?? NO_VOTES)
@@ -65,7 +72,8 @@ function nextAsked(page: Page): Asked | undefined {
     ...textOf(prediction),
   }
   const counts = poll.isClosed ? before.counts.map((count) => count ?? 0) : countVotes(room, poll)
-  const votes = { ...before, counts, voters: Math.max(online, totalOf(counts)) }
+  const voters = Math.max(online, totalOf(counts))
+  const votes = { ...before, counts, voters, isClosed: !hasRun && before.isClosed }
   const shown = votes.isShown || poll.outcome ? counts : undefined
   return { id, question, votes, poll: { ...poll, counts: shown } }
 }
@@ -92,11 +100,21 @@ function textOf({ question, choices }: Prediction): Pick<Poll, 'question' | 'cho
 
 /** Does nothing if `asked` is already published, as when its own writes lead back here. */
 function publish(page: Page, asked: Asked | undefined): void {
-  if (!asked || jsonEqual(asked, teachingStore(page).getState().asked)) return
-  const isOpen = asked.poll && !asked.poll.isClosed
+  if (jsonEqual(asked, teachingStore(page).getState().asked)) return
+  const isOpen = asked?.poll && !asked.poll.isClosed
   const { own } = teachingStore(page).getState()
   teachingStore(page).setState({ asked, own: isOpen ? undefined : own })
-  votesStore(page).setState({ [asked.question]: asked.votes })
+  if (asked) votesStore(page).setState({ [asked.question]: asked.votes })
+}
+
+/** Removes the counts of an earlier live vote from a question that is shown but hasn't been asked again. */
+function clearEarlierVotes(page: Page): void {
+  const open = frontLessonOf(page)
+  if (!open || !showsQuestion(open)) return
+  const question = questionOf(open)
+  const isAsked = teachingStore(page).getState().asked?.question === question
+  const isLive = votesStore(page).getState()[question]?.voters !== undefined
+  if (isLive && !isAsked) votesStore(page).setState({ [question]: NO_VOTES })
 }
 
 /** Asks a question that no lesson has. A student has one vote, so this closes the lesson's. */

@@ -22,6 +22,17 @@ interface Brought {
   readonly text: string
 }
 
+/**
+ * The latest question of a lesson. When the teacher leaves its step, `poll` becomes undefined, or the
+ * question is dropped if the step has run.
+ */
+export interface Asked {
+  readonly id: string
+  readonly question: string
+  readonly votes: Votes
+  readonly poll?: Poll | undefined
+}
+
 export interface Teaching {
   /** Whether this tab has already shown the students' address. */
   readonly hasInvited?: boolean
@@ -29,13 +40,7 @@ export interface Teaching {
   readonly brought?: Brought | undefined
   /** Takes the place of `brought` until the teacher leaves the example. */
   readonly broughtExample?: Brought | undefined
-  /** The latest question of a lesson. `poll` is undefined once the teacher has left its step. */
-  readonly asked?: {
-    readonly id: string
-    readonly question: string
-    readonly votes: Votes
-    readonly poll?: Poll | undefined
-  }
+  readonly asked?: Asked | undefined
   /** The teacher's own question, or a round of breaking with an action for each choice. */
   readonly own?: { readonly poll: Poll; readonly actions?: readonly VotedAction[] } | undefined
   /** Where the run was when the class began to break it. Undefined if there is nothing to undo. */
