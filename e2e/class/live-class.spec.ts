@@ -151,6 +151,7 @@ test('a class joins, votes, gets help, breaks the cluster, and hands in results'
 
   await test.step('a student changes her vote in an example, and votes again', async () => {
     const choices = ada.getByTestId('example-choice')
+    const adaBar = ada.getByRole('complementary', { name: 'Class' })
     const shares = teacher.getByTestId('example-choice')
     await teacher.evaluate(() => location.assign('#example=pod'))
     await teacher.getByTestId('example-next').click()
@@ -164,12 +165,20 @@ test('a class joins, votes, gets help, breaks the cluster, and hands in results'
 
     await button(teacher, 'Vote again').click()
     await button(teacher, 'Show votes').click()
-    await expect(ada.getByRole('complementary', { name: 'Class' })).toContainText('Second vote')
+    await expect(adaBar).toContainText('Second vote')
     await expect(ada.getByTestId('ballot')).toHaveCount(0)
     await expect(teacher.getByTestId('slide-voted')).toHaveText('0 of 2 voted')
     await choices.last().click()
     await vote(bo, 'A')
     await expect(shares).toHaveText([/\D50%$/, /\D0%$/, /\D50%$/])
+    await button(teacher, 'Close vote').click()
+    await expect(adaBar).toHaveText('The vote is closed. You voted for C.')
+
+    // The finished step gets a new vote when it is played again.
+    await teacher.getByTestId('example-next').click()
+    await button(teacher, 'Restart step').click()
+    await expect(adaBar).toHaveText('The class is voting. Your prediction is your vote.')
+    await expect(teacher.getByTestId('slide-voted')).toHaveText('0 of 2 voted')
     await teacher.getByTestId('leave-presenter').click()
     for (const page of [teacher, ada]) await page.getByTestId('leave-example').click()
   })
@@ -306,7 +315,7 @@ test('the list shows who is in an example, and a late student skips one that is 
   await inClass(teacher)
   await expect(row).toContainText('Example: Liveness or readiness')
 
-  // Opening a student's cluster ends the teacher's example.
+  // Opening a student's cluster interrupts the teacher's example.
   await row.getByRole('button', { name: /^Open cluster/ }).click()
   await expect(teacher.getByTestId('student-cluster')).toBeVisible()
   await expect(teacher.locator('[data-testid="pod"][data-name="live"]')).toBeVisible()
@@ -316,4 +325,11 @@ test('the list shows who is in an example, and a late student skips one that is 
   await expect(bo.getByTestId('example-panel')).toHaveCount(0)
   await ada.getByTestId('leave-example').click()
   await expect(ada.getByTestId('lesson')).toHaveAttribute('data-phase', 'doing')
+
+  // The example returns in front of the teacher's lesson, and is on offer again.
+  await button(teacher, 'Return to my cluster').click()
+  for (const page of [teacher, bo])
+    await expect(page.getByTestId('example-panel')).toHaveAttribute('data-example', /liveness/)
+  await teacher.getByTestId('leave-example').click()
+  await expect(teacher.getByTestId('lesson')).toContainText('Lose the majority')
 })
