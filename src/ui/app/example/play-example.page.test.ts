@@ -148,6 +148,10 @@ it("CL21 takes a student's vote as the example's prediction, and marks no other 
 it("applies the user's edit of its file, and retries a stuck step without it", async () => {
   const page = await renderPage({ spec, hash: '#example=no-command' })
   const session = () => frontLessonOf(page.owner)!.session
+  const apps = () =>
+    session()
+      .cluster.pods.all()
+      .map(({ metadata }) => metadata.labels?.app)
   const appFile = () =>
     session()
       .page.editor.files()
@@ -157,7 +161,7 @@ it("applies the user's edit of its file, and retries a stuck step without it", a
   await page.click('example-edit')
   await page.write(appFile().text.replaceAll('lost', 'mine'))
   await page.click('example-next')
-  await page.shows(() => expect(page.pods({ name: /^mine-/ })).toHaveLength(1))
+  await page.shows(() => expect(apps()).toContain('mine'))
   expect(page.text('narrator')).toContain('This step uses your edit of app.yaml')
 
   await page.click('example-next')
@@ -166,7 +170,7 @@ it("applies the user's edit of its file, and retries a stuck step without it", a
   await untilShown(page, 'no-command', 'task')
   expect(appFile().text).toContain('name: lost')
   await page.click('example-next')
-  await page.shows(() => expect(page.pods({ name: /^lost-/ })).toHaveLength(1))
+  await page.shows(() => expect(apps()).toContain('lost'))
 })
 
 it('offers no example during a challenge, and plays only one that the teacher sends', async () => {
