@@ -22,5 +22,49 @@ it.each([
   ['and keeps lines at the end', 'a\nname: x\nb\nname: x\nc\n', 'a\nname: x\nc\n'],
 ])('undoes a change %s', (_, current, undone) => {
   const change = { before: 'a\nname: x\n', after: 'a\nname: x\nb\nname: x\n' }
-  expect(undoEdit({ ...change, lines: [{ first: 2, last: 3 }] }, current)).toBe(undone)
+  expect(undoEdit({ ...change, lines: [{ first: 2, last: 3 }] }, current)?.text).toBe(undone)
+})
+
+const object = (kind: string, name: string, last: string) =>
+  `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\nspec:\n  ${last}\n`
+const file = (...documents: string[]) => documents.join('---\n')
+const pod = object('Pod', 'web', 'nodeName: a')
+const service = object('Service', 'web', 'port: 80')
+const edited = object('Service', 'web', 'port: 8080')
+const route = object('Route', 'web', 'host: a')
+const mine = object('Service', 'mine', 'port: 81')
+const mineWithData = `${object('ConfigMap', 'mine', 'a: b')}  c: d\n`
+
+/** The change that adds `service` and `route` to a file of other documents. */
+function addition(above: readonly string[], below: readonly string[]) {
+  const after = file(...above, service, route, ...below)
+  const firstOf = (text: string) => after.slice(0, after.indexOf(text)).split('\n').length
+  const lines = [service, route].map((text) => ({ first: firstOf(text), last: firstOf(text) + 5 }))
+  return { before: file(...above, ...below), after, lines }
+}
+
+it.each([
+  ['above it', [mine, service, route], false],
+  ['between its documents', [service, mine, route], false],
+  ['below it', [service, route, mine], false],
+  ['below a changed last line', [edited, mine, route], true],
+  ['below a changed end', [service, route.replace('host: a', 'host: b'), mine], true],
+])('undoes an addition, and keeps a new document %s', (_, documents, dropsText) => {
+  for (const [above, below] of [
+    [[pod], []],
+    [[], [pod]],
+    [[pod], [mineWithData]],
+  ] as const) {
+    const undone = undoEdit(addition(above, below), file(...above, ...documents, ...below))
+    expect(undone).toEqual({ text: file(...above, mine, ...below), dropsText })
+  }
+})
+
+it('reports text that was appended to the last line of an addition', () => {
+  const { before, after, lines } = addition([pod], [])
+  const change = { before: before.trimEnd(), after: after.trimEnd(), lines }
+  expect(undoEdit(change, `${change.after} # mine`)).toEqual({
+    text: change.before,
+    dropsText: true,
+  })
 })

@@ -52,31 +52,78 @@ export interface TextChange {
   readonly lines: readonly { readonly first: number; readonly last: number }[]
 }
 
+export interface Undone {
+  readonly text: string
+  /** Whether text that was written into the changed lines has gone with them. */
+  readonly dropsText: boolean
+}
+
 /**
- * Takes a change out of a text that has been edited since. Edits within the changed lines go with
- * them, and the others stay. Undefined if an edit reaches from those lines into others.
+ * Takes a change out of a YAML text that has been edited since. Edits within the changed lines go with
+ * them, and other edits and new documents stay. Undefined if an edit reaches from those lines into others.
  */
 export function undoEdit(
   { before, after, lines }: TextChange,
   current: string,
-): string | undefined {
-  if (current === after) return before
+): Undone | undefined {
+  if (current === after) return { text: before, dropsText: false }
   const original = linesOf(after.replaceAll('\r\n', '\n'))
   const isChanged = (at: number) => lines.some(({ first, last }) => first <= at + 1 && at < last)
-  const masked = original.map((line, at) => (isChanged(at) ? '\0' : line))
+  const masked = original.map((line, at) => (isChanged(at) ? MARK : line))
   const undone = editsOf(masked, before.replaceAll('\r\n', '\n'))
-  const isWithinUndone = ({ from, to }: Edit) =>
-    undone.some((one) =>
+  const undoneAround = ({ from, to }: Edit) =>
+    undone.find((one) =>
       from === to ? one.from < from && to < one.to : one.from <= from && to <= one.to,
     )
-  const later = editsOf(original, current).flatMap(lineByLine)
-  const kept = later.filter((edit) => !isWithinUndone(edit))
-  return kept.length === 0 ? before : applyEdits(original, [...undone, ...kept])
+  const kept: Edit[] = []
+  let dropsText = false
+  for (const edit of editsOf(original, markNewDocuments(after, current)).flatMap(lineByLine)) {
+    const around = undoneAround(edit)
+    const documents = edit.lines.filter(isMarked).map(unmark)
+    if (!around) kept.push({ ...edit, lines: edit.lines.map(unmark) })
+    else if (documents.length > 0) kept.push(insertDocuments(original, around.to, documents))
+    if (around && edit.lines.some((line) => !isMarked(line) && line.trim() !== '')) dropsText = true
+  }
+  const text = kept.length === 0 ? before : applyEdits(original, [...undone, ...kept])
+  return text === undefined ? undefined : { text, dropsText }
 }
 
-/** Splits an edit that keeps the number of lines. */
+/** No line of a text begins with it, so a diff matches no marked line with an unmarked one. */
+const MARK = '\0'
+const isMarked = (line: string): boolean => line.startsWith(MARK)
+const unmark = (line: string): string => (isMarked(line) ? line.slice(MARK.length) : line)
+const isSeparator = (line: string): boolean => line.startsWith('---')
+/** Each document begins with its separator, if it has one. */
+const documentsOf = (text: string) => text.split(/^(?=---)/m).map(linesOf)
+
+/**
+ * Marks the lines of the documents that `earlier` didn't have. Each earlier document is recognized in
+ * the one that has most of its lines, and at least half of them.
+ */
+function markNewDocuments(earlier: string, current: string): string {
+  const documents = documentsOf(current)
+  const unmatched = new Map(documents.map((lines) => [lines, new Set(lines.map(withoutEnd))]))
+  for (const old of documentsOf(earlier).map((lines) => lines.map(withoutEnd))) {
+    const [best] = [...unmatched]
+      .map(([lines, set]) => ({ lines, shared: old.filter((line) => set.has(line)).length }))
+      .sort((a, b) => b.shared - a.shared)
+    if (best && best.shared >= old.length / 2) unmatched.delete(best.lines)
+  }
+  return documents
+    .flatMap((lines) => (unmatched.has(lines) ? lines.map((line) => MARK + line) : lines))
+    .join('')
+}
+
+/** Moves the documents' first separator to their end, if the document below them has none. */
+function insertDocuments(original: readonly string[], at: number, lines: readonly string[]): Edit {
+  if (isSeparator(original[at] ?? '---')) return { from: at, to: at, lines }
+  const moved = isSeparator(lines[0]!) ? [...lines.slice(1), lines[0]!] : [...lines, '---\n']
+  return { from: at, to: at, lines: moved }
+}
+
+/** Splits an edit that keeps the number of lines, unless it has a new document. */
 function lineByLine(edit: Edit): readonly Edit[] {
   const { from, to, lines } = edit
-  if (lines.length !== to - from) return [edit]
+  if (lines.length !== to - from || lines.some(isMarked)) return [edit]
   return lines.map((line, at) => ({ from: from + at, to: from + at + 1, lines: [line] }))
 }

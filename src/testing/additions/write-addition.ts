@@ -78,8 +78,8 @@ export async function writeAddition(before: string, plan: Plan, suffix: string):
   checkOldLines(before, written, plan)
   const change = { before, after: written.text, lines: written.lines }
   const filled = fill(written, blanks.map(Boolean), '7')
-  equal(undoEdit(change, written.text), before)
-  equal(undoEdit(change, filled), before)
+  equal(undoEdit(change, written.text)?.text, before)
+  equal(undoEdit(change, filled)?.text, before)
   return fill(
     written,
     blanks.map(({ isName }) => isName),

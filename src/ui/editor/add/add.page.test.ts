@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { web } from '../../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../../testing/page/page'
+import { latestClosedTab } from '../tabs/closed-tabs'
 import { activeTab, tabsStore } from '../tabs/tabs'
 import { completeKind } from './kind-completions'
 
@@ -26,6 +27,7 @@ it('starts an empty tab, adds to the workload that uses the object at the cursor
   await page.click('undo')
   await expectNotice(page, 'Removed those lines')
   expect(tabOf(page).text).toBe(`# Mine\n${before}`)
+  expect(latestClosedTab(page.owner)?.tab.text).toContain('5Gi')
 })
 
 it("adds from a card's menu and from the palette, and says why an addition is disabled", async () => {

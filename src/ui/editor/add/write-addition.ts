@@ -2,7 +2,6 @@
 import type { Offer, Plan } from '../../../additions/addition'
 import type { KubeObject } from '../../../api/object'
 import { groupBy } from '../../../std/group-by'
-import { type TextChange, undoEdit } from '../../../std/merge-edits'
 import { setDialog } from '../../commands/dialog-state'
 import { notifyDone } from '../../commands/undo-history'
 import { idOf } from '../../kinds/graph/node-id'
@@ -14,10 +13,11 @@ import { notify } from '../../session/view/ui-state'
 import { showFile } from '../edits/find-manifest'
 import { type ManualReason, manualEdit } from '../edits/manual-edit'
 import { enqueue, queueOf, replaceText } from '../edits/replace-text'
-import { findTab, tabsStore } from '../tabs/tabs'
+import { findTab, tabsStore, tabWithId } from '../tabs/tabs'
 import { rangeOfLine } from '../text/text-editor'
 import { addedLinesStore } from './added-state'
 import type { ReadFile } from './read-file'
+import { undoAddition } from './undo-addition'
 
 /** Returns false, after a notice, if the file can't be read. */
 export function checkParses(session: Session, { name, error }: ReadFile): boolean {
@@ -93,29 +93,9 @@ export function writeAddition(
     const { summary, warning = 'It takes effect at Apply.' } = plan
     notifyDone(session, {
       isEdit: true,
-      text: `Added ${summary} in ${nameOf(session, id)}. ${warning}`,
+      text: `Added ${summary} in ${tabWithId(page, id)?.name}. ${warning}`,
       undo: { undoes: `take ${summary} back`, undo: () => undoAddition(session, id, change) },
     })
     announce(page, plan.notes.map(({ text }) => text).join('. '))
-  })
-}
-
-/** Undefined if the tab is closed. */
-const nameOf = ({ page }: Session, tab: string): string | undefined =>
-  tabsStore(page)
-    .getState()
-    .tabs.find(({ id }) => id === tab)?.name
-
-function undoAddition(session: Session, tab: string, change: TextChange): Promise<void> {
-  const { page } = session
-  return enqueue(page, async () => {
-    const name = nameOf(session, tab)
-    if (name === undefined) return notify(page, 'That tab is closed, so it stays as it is.', 'bad')
-    const { text } = findTab(page, name)!
-    const undone = undoEdit(change, text)
-    if (undone === undefined)
-      notify(page, `You have rewritten those lines of ${name}. Undo that in the editor.`, 'bad')
-    else if (await replaceText(session, name, [text, undone]))
-      notify(page, `Removed those lines from ${name}. The cluster hasn't changed.`)
   })
 }

@@ -14,7 +14,7 @@ import { openNewTab, requestEditorAction } from '../editor-commands'
 import { distinctStart } from './distinct-start'
 import { TabMenu } from './tab-menu'
 import { directoryOf, type Tab } from './tab-storage'
-import { findTab, isEdited, tabElementId, tabsStore } from './tabs'
+import { findTab, isEdited, tabElementId, tabsStore, tabWithId } from './tabs'
 
 const CloseDialog = lazyComponent(() => import('./close-dialog'))
 const RenameDialog = lazyComponent(() => import('./rename-dialog'))
@@ -69,13 +69,13 @@ export function TabStrip({ hasLesson, tools, front }: Props) {
     )
   }
   const requestClose = async (id: string) => {
-    if (directoryOf(tabOf(page, id) ?? {})) await saveChartTabs(session)
-    const tab = tabOf(page, id)
+    if (directoryOf(tabWithId(page, id) ?? {})) await saveChartTabs(session)
+    const tab = tabWithId(page, id)
     if (tab && isEdited(tab)) setClosing(tab)
     else close(id)
   }
   const requestRename = (id: string) => {
-    if (directoryOf(tabOf(page, id) ?? {}))
+    if (directoryOf(tabWithId(page, id) ?? {}))
       notify(page, 'Rename this file with mv in the terminal.')
     else setRenaming(id)
   }
@@ -161,13 +161,8 @@ export function TabStrip({ hasLesson, tools, front }: Props) {
   )
 }
 
-const tabOf = (page: Page, id: string) =>
-  tabsStore(page)
-    .getState()
-    .tabs.find((tab) => tab.id === id)
-
 function showTab(page: Page, id: string): void {
-  if (!tabOf(page, id)) raisePanel(page, id as Panel)
+  if (!tabWithId(page, id)) raisePanel(page, id as Panel)
   else {
     tabsStore(page).getState().show(id)
     showManifest(page)

@@ -302,6 +302,12 @@ export const findTab = (page: Page, name: string): Tab | undefined =>
     .getState()
     .tabs.find((tab) => tab.name === name)
 
+/** Undefined if the tab is closed. */
+export const tabWithId = (page: Page, id: string): Tab | undefined =>
+  tabsStore(page)
+    .getState()
+    .tabs.find((tab) => tab.id === id)
+
 export function activeTab(state: Pick<TabsState, 'tabs' | 'active'>): Tab {
   return state.tabs.find(({ id }) => id === state.active) ?? state.tabs[0]!
 }
