@@ -4,11 +4,11 @@ import { storageKey } from '../../base/saved-data'
 import type { Page } from '../../session/owners/page'
 import { homeStore } from '../../session/owners/stores'
 import { openWorkOf } from '../../session/runs/open-work'
-import { keysOf, readItem, removeItem, writeItem } from './tab-items'
+import { keysOf, notifyDeleted, readItem, removeItem, writeItem } from './tab-items'
 import { parseStoredTab, type Tab } from './tab-storage'
 
 export const CLOSED_TABS_MAX = 50
-/** The length of all their texts, which is a fifth of a browser's storage. The latest always stays. */
+/** The length of all their texts but the longest. It is a fifth of a browser's storage. */
 export const CLOSED_LENGTH_MAX = 1_000_000
 
 export interface ClosedTab {
@@ -81,14 +81,30 @@ export function keepClosed({ home }: Page, tab: Tab, replaced?: string): string 
   const item = replaced ? { key: replaced, text: textAt(home, replaced) } : undefined
   storeClosed(home, key, { tab, replaced: pending ? pending.replaced : item })
   if (unstoredClosedStore(home).getState().unstored.has(key)) return key
-  let [count, length] = [1, tab.text.length]
+  const remaining: ClosedTab[] = []
   for (const other of earlier.filter((one) => one.key !== replaced)) {
     const isSame = other.tab.name === tab.name && other.tab.text === tab.text
-    if (!isSame) [count, length] = [count + 1, length + other.tab.text.length]
-    if (isSame || count > CLOSED_TABS_MAX || length > CLOSED_LENGTH_MAX)
-      deleteClosed(home, other.key)
+    if (isSame || remaining.length + 1 >= CLOSED_TABS_MAX) deleteClosed(home, other.key)
+    else remaining.push(other)
   }
+  limitLength(home, tab, remaining)
   return key
+}
+
+/** Deletes the largest of the earlier tabs, so that a large file never displaces many small ones. */
+function limitLength(home: Page, latest: Tab, earlier: readonly ClosedTab[]): void {
+  const bySize = earlier.toSorted((a, b) => a.tab.text.length - b.tab.text.length)
+  const isOverLimit = () => {
+    const lengths = [latest, ...bySize.map(({ tab }) => tab)].map(({ text }) => text.length)
+    return lengths.reduce((sum, length) => sum + length) - Math.max(...lengths) > CLOSED_LENGTH_MAX
+  }
+  const deleted: ClosedTab[] = []
+  while (isOverLimit()) deleted.push(bySize.pop()!)
+  for (const { key } of deleted) deleteClosed(home, key)
+  notifyDeleted(
+    home,
+    deleted.map(({ tab }) => tab.name),
+  )
 }
 
 export function deleteClosed({ home }: Page, key: string): void {

@@ -1,5 +1,7 @@
 import { beforeEach, expect, it, vi } from 'vitest'
+import type { Page } from '../../session/owners/page'
 import { pageFixture } from '../../session/owners/session-fixture'
+import { noticeStore } from '../../session/view/ui-state'
 import { CLOSED_LENGTH_MAX, CLOSED_TABS_MAX, closedTabs, deleteAllClosed } from './closed-tabs'
 import { exampleHintOf, isEdited, TABS_MAX, tabsStore } from './tabs'
 
@@ -31,6 +33,8 @@ beforeEach(() => {
 const names = (tabs: readonly { readonly name: string }[]) => tabs.map(({ name }) => name)
 
 const closedNames = () => closedTabs(pageFixture()).map(({ tab }) => tab.name)
+
+const noticeOf = (page: Page) => noticeStore(page).getState().notice?.text
 
 function openAndClose(store: ReturnType<typeof freshTabs>, name: string, text: string): void {
   store.getState().open(name, text)
@@ -146,25 +150,35 @@ it('SW9 stores closed tabs, but neither an empty one nor the same one twice', ()
   expect(Object.keys(localStorage).filter((key) => key.includes('closed'))).toEqual([])
 })
 
-it('SW9 drops the oldest closed tabs at the limits, and always keeps the latest', () => {
+it('SW9 drops the oldest closed tab at the limit of their number, and the largest at that of their length', () => {
   vi.stubGlobal('localStorage', storage(5_000_000))
-  const store = freshTabs()
+  const page = pageFixture()
+  const store = tabsStore(page)
   for (let i = 0; i <= CLOSED_TABS_MAX; i += 1) openAndClose(store, `${i}.yaml`, 'a: 1')
   expect(closedNames()).toHaveLength(CLOSED_TABS_MAX)
   expect(closedNames().at(-1)).toBe('1.yaml')
-  openAndClose(store, 'large.yaml', 'x'.repeat(CLOSED_LENGTH_MAX + 1))
-  expect(closedNames()).toEqual(['large.yaml'])
+  const large = 'x'.repeat(CLOSED_LENGTH_MAX + 1)
+  openAndClose(store, 'large.yaml', large)
+  openAndClose(store, 'small.yaml', 'a: 1')
+  expect(closedNames().slice(0, 3)).toEqual(['small.yaml', 'large.yaml', '50.yaml'])
+  expect(noticeOf(page)).toBeUndefined()
+  openAndClose(store, 'second.yaml', large)
+  expect(closedNames().slice(0, 3)).toEqual(['second.yaml', 'small.yaml', '50.yaml'])
+  expect(noticeOf(page)).toContain('deleted the closed tab large.yaml')
 })
 
-it('SW9 gives an open tab the room of the oldest closed tabs, but only if that helps', () => {
-  const store = freshTabs()
+it('SW9 gives an open tab the room of the largest closed tabs, but only if that helps', () => {
+  const page = pageFixture()
+  const store = tabsStore(page)
+  openAndClose(store, 'small.yaml', 'a: 1')
   for (const name of ['a.yaml', 'b.yaml', 'c.yaml']) openAndClose(store, name, 'x'.repeat(2500))
   store.getState().open('too-large.yaml', 'x'.repeat(20_000))
-  expect(closedNames()).toEqual(['c.yaml', 'b.yaml', 'a.yaml'])
+  expect(closedNames()).toEqual(['c.yaml', 'b.yaml', 'a.yaml', 'small.yaml'])
   store.getState().discard(store.getState().active)
   store.getState().open('large.yaml', 'x'.repeat(5000))
   expect(store.getState().unpersisted).toEqual([])
-  expect(closedNames()).toEqual(['c.yaml'])
+  expect(closedNames()).toEqual(['c.yaml', 'small.yaml'])
+  expect(noticeOf(page)).toContain('deleted the 2 largest closed tabs')
 })
 
 it('SW9 closes a tab that fills the storage', () => {
