@@ -1,7 +1,8 @@
-import { Pencil, Trash2 } from 'lucide-react'
+import { Pencil } from 'lucide-react'
 import { useState } from 'react'
 import { describeSize } from '../../lab/spec/listed-nodes'
 import { Button } from '../base/controls/button'
+import { DeleteButton, type Deletion } from '../base/controls/delete-button'
 import { clockText } from '../base/time'
 import type { ListedRun } from '../session/runs/storage'
 
@@ -11,11 +12,11 @@ interface Props {
   readonly note?: string | undefined
   onName(name: string): void
   readonly onOpen?: (() => void) | undefined
-  readonly onDelete?: (() => void) | undefined
+  readonly deletion?: Deletion | undefined
 }
 
 /** One stored run in the Runs dialog, with buttons to name, open and delete it. */
-export function RunRow({ run, note, onName, onOpen, onDelete }: Props) {
+export function RunRow({ run, note, onName, onOpen, deletion }: Props) {
   const { spec, workers = spec.workers, time, savedAtMs, name, workshop } = run
   /**
    * The state of the form that names a run. In `done`, the focus returns to the button that opened
@@ -43,25 +44,25 @@ export function RunRow({ run, note, onName, onOpen, onDelete }: Props) {
             <p className="truncate font-medium">{title}</p>
             <p className="truncate text-[13px] text-muted">{details.filter(Boolean).join(' · ')}</p>
           </div>
-          <Button
-            icon={Pencil}
-            aria-label={`${verbFor(name)} the run ${title}`}
-            // Restores the focus after the name form closes.
-            autoFocus={naming === 'done'}
-            onClick={() => setNaming('now')}
-          >
-            {verbFor(name)}
-          </Button>
-          {onOpen && (
-            <Button aria-label={`Open the run ${title}`} onClick={onOpen}>
-              Open
-            </Button>
+          {!deletion?.isConfirming && (
+            <>
+              <Button
+                icon={Pencil}
+                aria-label={`${verbFor(name)} the run ${title}`}
+                // Restores the focus after the name form closes.
+                autoFocus={naming === 'done'}
+                onClick={() => setNaming('now')}
+              >
+                {verbFor(name)}
+              </Button>
+              {onOpen && (
+                <Button aria-label={`Open the run ${title}`} onClick={onOpen}>
+                  Open
+                </Button>
+              )}
+            </>
           )}
-          {onDelete && (
-            <Button className="px-2" aria-label={`Delete the run ${title}`} onClick={onDelete}>
-              <Trash2 size={15} aria-hidden />
-            </Button>
-          )}
+          {deletion && <DeleteButton subject={`the run ${title}`} {...deletion} />}
         </>
       )}
     </li>

@@ -1,6 +1,7 @@
 import { FolderOpen, Save } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { Button } from '../base/controls/button'
+import { type Deletion, ignoreSecondClick } from '../base/controls/delete-button'
 import { DialogFrame } from '../base/controls/dialog-frame'
 import { usePage, useSession } from '../session/owners/contexts'
 import { persistenceStatusStore } from '../session/runs/persist-run'
@@ -33,6 +34,9 @@ export function RunsDialog({ current, onSwitchRun }: Props) {
   const [error, setError] = useState<string>()
   /** Whether the browser granted persistent storage. Undefined until the page has requested it. */
   const [isPersistent, setPersistent] = useState<boolean>()
+  /** The ID of the run whose deletion waits for confirmation. */
+  const [deletingId, setDeletingId] = useState<string>()
+  const summary = useRef<HTMLParagraphElement>(null)
   const close = () => openDialog(page, undefined)
   const openRun = (next: RunStart | string | undefined) => {
     if (next === undefined) setError('Another tab is using this run, or has deleted it.')
@@ -47,10 +51,23 @@ export function RunsDialog({ current, onSwitchRun }: Props) {
     if (name !== '') navigator.storage?.persist?.().then(setPersistent, () => {})
     return setRunName(run.id, name).then(refresh)
   }
+  const deletionOf = (run: ListedRun): Deletion => ({
+    isConfirming: run.id === deletingId,
+    onConfirming: (isConfirming) => setDeletingId(isConfirming ? run.id : undefined),
+    onDelete() {
+      // The pressed button goes with its row.
+      summary.current?.focus({ preventScroll: true })
+      void deleteRunIfUnlocked(run).then(refresh)
+    },
+  })
   return (
     <DialogFrame title="Runs" onClose={close}>
-      <div className="grid grid-cols-[minmax(0,1fr)] gap-4 text-sm" data-testid="runs">
-        <p className="text-muted">
+      <div
+        className="grid grid-cols-[minmax(0,1fr)] gap-4 text-sm"
+        onClickCapture={ignoreSecondClick}
+        data-testid="runs"
+      >
+        <p ref={summary} tabIndex={-1} className="text-muted outline-none">
           {isStored
             ? 'This browser keeps your cluster, so reloading the page brings it back.'
             : "This browser can't store your cluster, so reloading the page may lose it."}{' '}
@@ -112,7 +129,7 @@ export function RunsDialog({ current, onSwitchRun }: Props) {
                         ? undefined
                         : () => claimStoredRun(run.id).then(openRun, () => openRun(UNREADABLE))
                     }
-                    onDelete={isLocked ? undefined : () => deleteRunIfUnlocked(run).then(refresh)}
+                    deletion={isLocked ? undefined : deletionOf(run)}
                   />
                 )
               })}

@@ -18,7 +18,7 @@ export default function CloseDialog({ tab, onClose, onDone }: Props) {
       role="alertdialog"
       className="p-5"
     >
-      <Heading slot="title" className="mb-2 text-base font-semibold">
+      <Heading slot="title" className="mb-2 text-base font-semibold wrap-anywhere">
         Close {tab.name}?
       </Heading>
       <p className="text-[13px] text-muted">

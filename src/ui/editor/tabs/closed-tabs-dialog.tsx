@@ -1,6 +1,6 @@
-import { Trash2 } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { Button } from '../../base/controls/button'
+import { DeleteButton, type Deletion, ignoreSecondClick } from '../../base/controls/delete-button'
 import { DialogFrame } from '../../base/controls/dialog-frame'
 import { formatCount } from '../../base/words'
 import { usePage } from '../../session/owners/contexts'
@@ -20,13 +20,19 @@ export default function ClosedTabsDialog() {
   const page = usePage()
   const { unstored } = unstoredClosedStore.use()
   const closed = closedTabs(page)
+  /** The key of the tab whose deletion waits for confirmation. */
+  const [deletingKey, setDeletingKey] = useState<string>()
   const summary = useRef<HTMLParagraphElement>(null)
   const close = () => openDialog(page, undefined)
   // The pressed button goes with its row.
   const keepFocus = () => summary.current?.focus()
   return (
     <DialogFrame title="Closed tabs" onClose={close}>
-      <div className="grid grid-cols-[minmax(0,1fr)] gap-3 text-sm" data-testid="closed-tabs">
+      <div
+        className="grid grid-cols-[minmax(0,1fr)] gap-3 text-sm"
+        onClickCapture={ignoreSecondClick}
+        data-testid="closed-tabs"
+      >
         <p ref={summary} tabIndex={-1} className="text-muted outline-none">
           {closed.length === 0 && 'There are no closed tabs. '}
           This browser keeps the latest {CLOSED_TABS_MAX}, or fewer if they are large. No link
@@ -42,6 +48,8 @@ export default function ClosedTabsDialog() {
                 close()
                 reopenTab(page, one)
               }}
+              isConfirming={one.key === deletingKey}
+              onConfirming={(isConfirming) => setDeletingKey(isConfirming ? one.key : undefined)}
               onDelete={() => {
                 deleteClosed(page, one.key)
                 keepFocus()
@@ -63,14 +71,13 @@ export default function ClosedTabsDialog() {
   )
 }
 
-interface RowProps {
+interface RowProps extends Deletion {
   readonly closed: ClosedTab
   readonly isStored: boolean
   onOpen(): void
-  onDelete(): void
 }
 
-function Row({ closed: { tab, closedAtMs }, isStored, onOpen, onDelete }: RowProps) {
+function Row({ closed: { tab, closedAtMs }, isStored, onOpen, ...deletion }: RowProps) {
   const details = [
     new Date(closedAtMs).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' }),
     formatCount(tab.text.trimEnd().split('\n').length, 'line'),
@@ -84,12 +91,12 @@ function Row({ closed: { tab, closedAtMs }, isStored, onOpen, onDelete }: RowPro
         </p>
         <p className="text-[13px] text-muted">{details.join(' · ')}</p>
       </div>
-      <Button aria-label={`Reopen ${tab.name}`} onClick={onOpen}>
-        Reopen
-      </Button>
-      <Button className="px-2" aria-label={`Delete ${tab.name} for good`} onClick={onDelete}>
-        <Trash2 size={15} aria-hidden />
-      </Button>
+      {!deletion.isConfirming && (
+        <Button aria-label={`Reopen ${tab.name}`} onClick={onOpen}>
+          Reopen
+        </Button>
+      )}
+      <DeleteButton subject={tab.name} {...deletion} />
     </li>
   )
 }
