@@ -10,19 +10,22 @@ export async function pullFiles(session: Session): Promise<void> {
   const before = new Map(synced)
   const changed = await readChanges(session, before)
   // A tab that was written meanwhile is newer than the response.
-  const isCurrent = ({ path }: ChangedFile) => synced.get(path) === before.get(path)
+  const isCurrent = (path: string) => synced.get(path) === before.get(path)
   const tabOf = (path: string) => editor.files().find(({ name }) => name === path)
   // Moves come first, so that a moved file doesn't get a second tab.
   for (const file of changed) {
-    if (!('copies' in file) || !isCurrent(file)) continue
-    const newPath = file.copies.find((path) => !synced.has(path) && !tabOf(path))
+    if (!('copies' in file) || !isCurrent(file.path)) continue
+    const newCopies = file.copies.filter(
+      (path) => isCurrent(path) && synced.get(path) !== before.get(file.path),
+    )
+    const newPath = newCopies.find((path) => !tabOf(path)) ?? newCopies[0]
     synced.delete(file.path)
     if (!tabOf(file.path)) continue
     if (newPath) synced.set(newPath, before.get(file.path)!)
     editor.moveFile(file.path, newPath)
   }
   for (const file of changed) {
-    if (!('text' in file) || !isCurrent(file)) continue
+    if (!('text' in file) || !isCurrent(file.path)) continue
     const { path, text: fileText } = file
     const [original, typed] = [before.get(path), tabOf(path)?.text]
     synced.set(path, fileText)

@@ -69,6 +69,21 @@ it('SW11 follows mv and rm, also after a reload', async () => {
   expect(closedTabs(page.owner)).toMatchObject([{ tab: { name: 'milk.yaml', text: tea } }])
 })
 
+it('SW11 keeps the text of an edited tab that mv or cp overwrites', async () => {
+  const page = await openPage()
+  await start(page, 'cp tea.yaml milk.yaml; cp tea.yaml mint.yaml')
+  await page.until(() => expect(textOf(page, 'mint.yaml')).toBe(tea))
+  for (const name of ['milk.yaml', 'mint.yaml'])
+    tabsStore(page.owner)
+      .getState()
+      .edit(findTab(page.owner, name)!.id, { text: `# ${name}` })
+  await start(page, 'mv tea.yaml milk.yaml')
+  await page.until(() => expect(textOf(page, 'tea.yaml')).toBeUndefined())
+  expect([textOf(page, 'milk.yaml'), ...closedTexts(page)]).toEqual([tea, '# milk.yaml'])
+  await start(page, 'cp milk.yaml mint.yaml')
+  await page.until(() => expect(closedTexts(page)).toEqual(['# mint.yaml', '# milk.yaml']))
+})
+
 it("SW11 doesn't copy a file from before a reload over its newer tab", async () => {
   const page = await openPage()
   await start(page, 'true')

@@ -12,7 +12,7 @@ import { keepClosed } from '../tabs/closed-tabs'
 import { freeTabName } from '../tabs/earlier-tabs'
 import { notifyKept } from '../tabs/notify-kept'
 import { removeStoredTab, START_CURSOR, type Tab } from '../tabs/tab-storage'
-import { activeTab, findTab, hasUserContent, TABS_MAX, tabsStore } from '../tabs/tabs'
+import { activeTab, findTab, hasUserContent, isEdited, TABS_MAX, tabsStore } from '../tabs/tabs'
 import { isEarlierTab } from '../tabs/workshop-tabs'
 import { hasLessonStart } from '../text/text-kind'
 
@@ -181,7 +181,11 @@ export function writeFileTab(page: Page, name: string, text: string): void {
   const { awaited } = awaitedStore(page).getState()
   const isOpen = awaited.some((tab) => tab.isFile && tab.name === name)
   freeTabName(page, name, text)
-  if (!isOpen && areTabsFiles(page)) tabsStore(page).getState().write(name, text)
+  if (isOpen || !areTabsFiles(page)) return
+  const tab = findTab(page, name)
+  // The editor can undo the write, but not after a reload.
+  if (tab && isEdited(tab) && !text.includes(tab.text)) keepClosed(page, tab)
+  tabsStore(page).getState().write(name, text)
 }
 
 const hasRunAsController = (page: Page, { name }: Tab): boolean =>

@@ -2,6 +2,7 @@
 import { digestOf } from '../../../lab/inspections/charts'
 import type { MergedFile } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
+import { fileTabs } from '../awaited/awaited'
 import { keepClosed } from './closed-tabs'
 import { notifyKept } from './notify-kept'
 import { findTab, tabsStore } from './tabs'
@@ -23,9 +24,14 @@ export function moveTab(page: Page, name: string, newName: string | undefined): 
   const tab = findTab(page, name)
   if (!tab) return
   const { rename, close } = tabsStore(page).getState()
-  if (newName !== undefined) rename(tab.id, newName)
-  else {
+  if (newName === undefined) {
     close(tab.id)
     notifyKept(page, `The file ${name} is gone, so its tab was closed.`)
+    return
   }
+  const replaced = fileTabs(page).find((other) => other.name === newName)
+  if (replaced) close(replaced.id)
+  if (replaced && replaced.text.trim() !== '')
+    notifyKept(page, `${name} has replaced ${newName}. The earlier text is kept.`)
+  rename(tab.id, newName)
 }
