@@ -3,6 +3,7 @@ import type { Page } from '../session/owners/page'
 import { fileTabs, showAwaited, userFileTabs, writeFileTab } from './awaited/awaited'
 import { chartsStore, writeChartTabs } from './chart/charts'
 import { openInEditor, requestEditorAction } from './editor-commands'
+import { deleteClosed, keepClosed } from './tabs/closed-tabs'
 import { freeTabNames, refreshWorkshopTabs } from './tabs/earlier-tabs'
 import { mergeIntoTab, moveTab } from './tabs/file-changes'
 import {
@@ -13,7 +14,7 @@ import {
   showFile,
   withdrawFile,
 } from './tabs/lesson-files'
-import { tabsStore } from './tabs/tabs'
+import { newTab, tabsStore } from './tabs/tabs'
 import { tabVersion } from './tabs/workshop-tabs'
 
 const loadAnnotationEditor = () => import('./edits/annotation-editor')
@@ -32,6 +33,8 @@ export function createEditor(page: Page): Editor {
     writeFile: (name, text) => writeFileTab(page, name, text),
     mergeFile: (name, merged) => mergeIntoTab(page, name, merged),
     moveFile: (name, newName) => moveTab(page, name, newName),
+    keepClosed: (name, text, replaced) => keepClosed(page, newTab(name, text), replaced),
+    deleteClosed: (key) => deleteClosed(page, key),
     writeChartTabs: () => writeChartTabs(page.shown),
     provideFile: (name, text, cursor) => provideFile(page, name, text, cursor),
     withdrawFile: (name, text) => withdrawFile(page, name, text),

@@ -1,8 +1,10 @@
 // The inspector, by keyboard alone.
+
 import { beforeAll, describe, expect, it } from 'vitest'
 import { crashingPod, web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
 import { type Queries, textOf } from '../../testing/page/queries'
+import { closedTabs } from '../editor/tabs/closed-tabs'
 import { setExercise } from '../session/teaching/spoilers'
 
 const largePod = `apiVersion: v1
@@ -73,6 +75,7 @@ async function showTab(name: string): Promise<void> {
 
 const inspectedKey = () => page.get('inspector').dataset.key
 const yamlField = () => inspector.get('yaml-text') as HTMLTextAreaElement
+const closedTexts = () => closedTabs(page.owner).map(({ tab }) => tab.text)
 const withText = (testId: string, text: string) =>
   inspector.all(testId).filter((element) => textOf(element).includes(text))
 
@@ -181,7 +184,9 @@ describe('objects', () => {
     await page.fill(yamlField(), 'a: [')
     await page.press('{Control>}{Enter}{/Control}')
     expect(inspector.text('yaml-refused')).toContain('Line 1')
+    expect(closedTexts()).toEqual([yamlField().value])
     await activate('yaml-discard')
+    expect(closedTexts()).toEqual([])
     expect(inspector.has('yaml')).toBe(true)
   })
 

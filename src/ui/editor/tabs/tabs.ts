@@ -79,7 +79,7 @@ function newTabId(): string {
   return `${Date.now().toString(36)}-${lastNumber}`
 }
 
-function newTab(name: string, text: string, watch?: string): Tab {
+export function newTab(name: string, text: string, watch?: string): Tab {
   const id = newTabId()
   const head = watch === undefined ? undefined : headOf(text)
   return { id, name, text, origin: digestOf(text), cursor: START_CURSOR, watch, head }

@@ -49,7 +49,11 @@ export function useApply(path: string, key: string): Apply {
     if (response === declinedResponse) return setOutcome({ state: 'ready' })
     if (response.status === 200 || response.status === 201) {
       const object = response.body as KubeObject
-      draftsStore(session).getState().discard(key)
+      const { drafts, save, discard } = draftsStore(session).getState()
+      // The user may have typed on while the request was on its way.
+      const latestText = drafts[key]?.text ?? text
+      if (latestText === text) discard(key)
+      else save(key, { text: latestText, base: { ...base, ...object } })
       setOutcome({ state: 'ready' })
       const name = kubectlName({ ...base, ...object }, partsOfPath(path)?.group ?? '')
       const undoes = `restore ${name}`

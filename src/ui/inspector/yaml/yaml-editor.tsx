@@ -100,6 +100,9 @@ export function YamlEditor({ path, draftKey, draft, live }: Props) {
         }}
         data-testid="yaml-text"
       />
+      <p className="text-xs text-muted">
+        After a reload, your changes are under Closed tabs in the editor's menu.
+      </p>
     </div>
   )
 }

@@ -6,7 +6,7 @@ import { copyText } from '../../base/sharing/clipboard'
 import { openObjectText } from '../../commands/objects/object-text'
 import { useSession } from '../../session/owners/contexts'
 import { focusIfLost } from '../restore-focus'
-import { editableText, yamlText } from './yaml-text'
+import { editableText, fileNameOf, yamlText } from './yaml-text'
 
 interface Props {
   readonly object: KubeObject
@@ -19,7 +19,6 @@ export function YamlReader({ object, isDeleted, onEdit }: Props) {
   const edit = useRef<HTMLButtonElement>(null)
   useEffect(() => focusIfLost(edit.current), [])
   const { main, status } = useMemo(() => yamlText(object), [object])
-  const name = `${(object.kind ?? 'object').toLowerCase()}-${object.metadata.name}.yaml`
   return (
     <div data-testid="yaml" data-version={object.metadata.resourceVersion}>
       <div className="mb-2 flex flex-wrap gap-1.5">
@@ -38,7 +37,7 @@ export function YamlReader({ object, isDeleted, onEdit }: Props) {
         <Button
           icon={FilePen}
           title="Open in a tab of the manifest editor"
-          onClick={() => openObjectText(session, name, editableText(object))}
+          onClick={() => openObjectText(session, fileNameOf(object), editableText(object))}
         >
           Open in editor
         </Button>

@@ -2,6 +2,7 @@ import { useSession } from '../../session/owners/contexts'
 import type { LiveObjectState } from '../live-object'
 import { Hint } from '../parts'
 import { draftsStore } from './drafts'
+import { keepDrafts } from './keep-drafts'
 import { YamlEditor } from './yaml-editor'
 import { YamlReader } from './yaml-reader'
 
@@ -18,7 +19,7 @@ export default function YamlTab({ path, live }: Props) {
   const session = useSession()
   const key = `${session.id} ${path}`
   const draft = draftsStore.use((state) => state.drafts[key])
-  const keep = draftsStore.use((state) => state.save)
+  const save = draftsStore.use((state) => state.save)
   if (live.state === 'loading') return <Hint>Loading…</Hint>
   if (draft) return <YamlEditor path={path} draftKey={key} draft={draft} live={live} />
   if (live.state === 'absent') return <Hint>{live.message}</Hint>
@@ -26,7 +27,10 @@ export default function YamlTab({ path, live }: Props) {
     <YamlReader
       object={live.object}
       isDeleted={live.state === 'gone'}
-      onEdit={(text) => keep(key, { text, base: live.object })}
+      onEdit={(text) => {
+        keepDrafts(session)
+        save(key, { text, base: live.object })
+      }}
     />
   )
 }

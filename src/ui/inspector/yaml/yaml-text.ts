@@ -105,3 +105,8 @@ export function kubectlName(object: KubeObject, group: string): string {
   const kind = (object.kind ?? '').toLowerCase()
   return `${kind}${group ? `.${group}` : ''}/${object.metadata.name}`
 }
+
+/** The name of an editor tab with the object's YAML. */
+export function fileNameOf({ kind = 'object', metadata }: KubeObject): string {
+  return `${kind.toLowerCase()}-${metadata.name}.yaml`
+}

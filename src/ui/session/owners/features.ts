@@ -79,6 +79,9 @@ export interface Editor {
   mergeFile(name: string, merged: MergedFile): void
   /** Renames the tab of a file that a command has moved. Without `newName`, it closes the tab. */
   moveFile(name: string, newName: string | undefined): void
+  /** Adds a text to the closed tabs, in place of the one with the key `replaced`. Returns its key. */
+  keepClosed(name: string, text: string, replaced?: string): string
+  deleteClosed(key: string): void
   /** Writes the edited tabs that have a `chart` or an `app` to their files. Undefined if there are none. */
   writeChartTabs(): Promise<unknown> | undefined
 
