@@ -18,6 +18,7 @@ import { newTab, tabsStore } from './tabs/tabs'
 import { tabVersion } from './tabs/workshop-tabs'
 
 const loadAnnotationEditor = () => import('./edits/annotation-editor')
+const loadSnapshots = () => import('./tabs/tabs-snapshot')
 
 /** Returns what other features can do with a page's editor. */
 export function createEditor(page: Page): Editor {
@@ -42,6 +43,8 @@ export function createEditor(page: Page): Editor {
     putFirst: (names, active) => putFirst(page, names, active),
     closeStarter: () => closeStarter(page),
     restoreStarter: () => restoreStarter(page),
+    takeSnapshot: async () => (await loadSnapshots()).takeSnapshot(page),
+    restoreSnapshot: async (snapshot) => (await loadSnapshots()).restoreSnapshot(page, snapshot),
     editAnnotation: async (edit) => (await loadAnnotationEditor()).editAnnotation(page.shown, edit),
     editObjects: async (edits) =>
       (await import('./edits/edit-objects')).editObjects(page.shown, edits),

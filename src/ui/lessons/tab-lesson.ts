@@ -52,8 +52,14 @@ function parseSource(json: unknown): LessonSource | undefined {
 }
 
 function parseWayBack(json: unknown): WayBack | undefined {
-  const { runId, source } = fieldsOf(json)
-  return typeof runId === 'string' ? { runId, source: parseSource(source) } : undefined
+  const { runId, source, editor } = fieldsOf(json)
+  if (typeof runId !== 'string') return undefined
+  const { tabs, active } = fieldsOf(editor)
+  return {
+    runId,
+    source: parseSource(source),
+    editor: Array.isArray(tabs) ? { tabs, active } : undefined,
+  }
 }
 
 function parseTabLesson(json: unknown): TabLesson | undefined {

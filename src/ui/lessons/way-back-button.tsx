@@ -4,7 +4,7 @@ import { usePage } from '../session/owners/contexts'
 import { lessonStore } from '../session/teaching/open-lesson'
 import { goBack } from './way-back'
 
-/** Is absent unless a search's answer opened the lesson. */
+/** Is absent unless a search's answer or an example's link opened the lesson. */
 export function WayBackButton({ className }: { readonly className?: string }) {
   const page = usePage()
   if (!lessonStore.use((state) => state.wayBack)) return null

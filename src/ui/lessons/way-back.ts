@@ -13,7 +13,9 @@ export async function openStepAsAnswer(page: Page, link: string): Promise<void> 
   const { run } = page
   const { open, wayBack: earlier } = lessonStore(page).getState()
   const runId = run.start.id
-  const wayBack = earlier ?? (runId === undefined ? undefined : { runId, source: open?.source })
+  const editor = await page.editor.takeSnapshot()
+  const wayBack =
+    earlier ?? (runId === undefined ? undefined : { runId, source: open?.source, editor })
   await openLessonLink(page, `#lesson=${link}`)
   const opened = lessonStore(page).getState().open
   if (!opened || page.run === run) return
@@ -22,14 +24,22 @@ export async function openStepAsAnswer(page: Page, link: string): Promise<void> 
   lessonStore(page).setState({ wayBack: isBack ? undefined : wayBack })
 }
 
-/** Resumes the run and the lesson in which the user asked. */
+/** Resumes the run and the lesson in which the user asked, with the tabs that were open then. */
 export async function goBack(page: Page): Promise<void> {
+  const { run } = page
   const { wayBack } = lessonStore(page).getState()
   if (!wayBack) return
   lessonStore(page).setState({ wayBack: undefined })
-  if (wayBack.source) return openLesson(page, wayBack.source)
+  const restoreTabs = () => wayBack.editor && page.editor.restoreSnapshot(wayBack.editor)
+  if (wayBack.source) {
+    // Opening a lesson provides its files again, so the tabs come afterwards.
+    await openLesson(page, wayBack.source)
+    if (page.run !== run) await restoreTabs()
+    return
+  }
   const next = await claimStoredRun(wayBack.runId).catch(() => undefined)
   if (!next) return notify(page, 'Your cluster is open in another tab, or was deleted.', 'bad')
   leaveLesson(page)
+  await restoreTabs()
   await switchRun(page.run, next)
 }

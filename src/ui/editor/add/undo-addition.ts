@@ -18,10 +18,10 @@ export function undoAddition(session: Session, tabId: string, change: TextChange
       notify(page, `You have rewritten those lines of ${name}. Undo that in the editor.`, 'bad')
       return
     }
+    if (undone.dropsText) keepClosed(page, tab)
     if (!(await replaceText(session, name, [text, undone.text]))) return
     const result = `Removed those lines from ${name}. The cluster hasn't changed.`
-    if (!undone.dropsText) return notify(page, result)
-    keepClosed(page, tab)
-    notifyKept(page, `${result} Your edits of them are in a closed tab.`)
+    if (undone.dropsText) notifyKept(page, `${result} Your edits of them are in a closed tab.`)
+    else notify(page, result)
   })
 }

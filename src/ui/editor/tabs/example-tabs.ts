@@ -5,6 +5,7 @@ import { openWorkOf } from '../../session/runs/open-work'
 import { keepClosed } from './closed-tabs'
 import { provideFile } from './lesson-files'
 import { notifyKept } from './notify-kept'
+import type { Tab } from './tab-storage'
 import { findTab, hasUserContent, tabsStore } from './tabs'
 
 /** Keeps each edit in an example's page, from now until that page closes. */
@@ -30,10 +31,14 @@ export function keepEdits(page: Page): void {
   openWorkOf(page.home).add(storeAgain)
   page.onClose(() => {
     openWorkOf(page.home).delete(storeAgain)
-    const names = keptTabs().map(({ name }) => name)
-    if (names.length > 0)
-      notifyKept(page.home, `Your edits of ${names.join(', ')} are among your closed tabs.`)
+    notifyEditsKept(page.home, keptTabs())
   })
+}
+
+/** Names the edited tabs that the way back from an example or a lesson's step has closed, if any. */
+export function notifyEditsKept(page: Page, tabs: readonly Tab[]): void {
+  const names = tabs.map(({ name }) => name).join(', ')
+  if (names) notifyKept(page, `Your edits of ${names} are among your closed tabs.`)
 }
 
 /**

@@ -58,6 +58,8 @@ export interface TabsState {
   discard(id: string): void
   /** Returns false if `TABS_MAX` tabs are open. */
   reopen(closed: ClosedTab): boolean
+  /** Shows exactly these tabs. The caller has closed all others. */
+  restore(tabs: readonly Tab[], active: string): void
   /** Writes a tab to browser storage. */
   persist(id: string): void
   /** Removes the example's hint from a tab. */
@@ -74,7 +76,7 @@ function headOf(text: string): string {
   return /^[\s\S]*?\n +name: .*(\n|$)/.exec(text)?.[0] ?? ''
 }
 
-function newTabId(): string {
+export function newTabId(): string {
   lastNumber += 1
   return `${Date.now().toString(36)}-${lastNumber}`
 }
@@ -258,6 +260,10 @@ export const tabsStore = pageStore<TabsState>((set, get, page) => {
       // The closed tab stays unless the open one outlives the page.
       if (page.home === page && !get().unpersisted.includes(id)) deleteClosed(page, key)
       return true
+    },
+    restore(tabs, active) {
+      change({ tabs, active })
+      for (const { id } of tabs) get().persist(id)
     },
     dismissHint: (id) => update(id, { watch: undefined }),
     persist(id) {

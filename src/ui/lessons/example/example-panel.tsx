@@ -1,9 +1,10 @@
 import './example.css'
 import { ChevronLeft } from 'lucide-react'
-import { type ReactNode, useEffect, useMemo, useRef } from 'react'
+import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { findLesson } from '../../../lessons/catalog'
 import { Button } from '../../base/controls/button'
 import { IconButton } from '../../base/controls/icon-button'
+import { leaveExample } from '../../session/teaching/open-example'
 import { stepOf } from '../../session/teaching/open-lesson'
 import type { LessonPlayback } from '../playback/lesson-playback'
 import { type PlayedStep, STUCK_TEXT, slideDirectionOf } from '../playback/playback-state'
@@ -124,14 +125,24 @@ export function ExamplePanel({ open, playback, exit, endLabel, onEdit, isBrief }
 
 /** Leads to the lesson that teaches the example. */
 function LessonLink({ open }: Pick<Props, 'open'>) {
-  const { isPlayer } = open.session.page
+  const { page } = open.session
+  const { isPlayer } = page
   const lesson = findLesson(open.lesson.example?.lesson ?? '')
   if (!lesson) return null
+  const openWithWayBack = (event: MouseEvent) => {
+    const { openStepAsAnswer } = page.home.features
+    // With one of these keys, the browser opens the link in another tab or window.
+    if (!openStepAsAnswer || event.ctrlKey || event.metaKey || event.shiftKey) return
+    event.preventDefault()
+    leaveExample(page)
+    void openStepAsAnswer(lesson.id)
+  }
   return (
     <a
       className="example-link"
       href={`${isPlayer ? './' : ''}#lesson=${lesson.id}`}
       target={isPlayer ? '_blank' : undefined}
+      onClick={openWithWayBack}
     >
       Lesson: {lesson.title}
     </a>

@@ -93,6 +93,10 @@ export interface Editor {
   putFirst(names: readonly string[], active?: string): boolean
   closeStarter(): void
   restoreStarter(): void
+  /** Records the open tabs before a lesson's step replaces the user's cluster. */
+  takeSnapshot(): Promise<TabsSnapshot>
+  /** Brings those tabs back. What the user has written in others is kept as closed tabs. */
+  restoreSnapshot(snapshot: TabsSnapshot): Promise<void>
 
   /** Writes a workload's calls or behavior into its manifest, or else shows the text to add. */
   editAnnotation(edit: CallEdit | BehaviorEdit): Promise<void>
@@ -102,6 +106,12 @@ export interface Editor {
   apply(): void
   /** Finds a field in the editor's files. Undefined if none has it. */
   findOrigin(origin: CallOrigin): Promise<FoundField | undefined>
+}
+
+/** The open tabs in their stored format, which only the editor reads, and the id of the active one. */
+export interface TabsSnapshot {
+  readonly tabs: readonly unknown[]
+  readonly active: unknown
 }
 
 export interface MergedFile {

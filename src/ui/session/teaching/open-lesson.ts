@@ -5,6 +5,7 @@ import type { Lesson, Problem, Step } from '../../../lessons/format/lesson'
 import { isEmbedded } from '../../base/modes/embedded'
 import { storageInBrowser } from '../../base/page-storage'
 import { storageKey } from '../../base/saved-data'
+import type { TabsSnapshot } from '../owners/features'
 import type { Page } from '../owners/page'
 import type { Session } from '../owners/session'
 import { pageStore } from '../owners/stores'
@@ -77,11 +78,13 @@ export interface OpeningFailure {
   readonly problems: readonly Problem[]
 }
 
-/** Where the user was when a search's answer opened a lesson. */
+/** Where the user was when a search's answer or an example's link opened a lesson. */
 export interface WayBack {
   readonly runId: string
   /** Undefined if that run had no lesson. */
   readonly source?: LessonSource | undefined
+  /** Undefined in a record of version 1.4. */
+  readonly editor?: TabsSnapshot | undefined
 }
 
 export interface LessonState {
