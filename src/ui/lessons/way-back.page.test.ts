@@ -33,7 +33,7 @@ it("returns to the user's cluster and tabs after an example's link, an answer an
   await page.press('{PageDown}{PageDown}{PageDown}')
   await page.click(await page.shows(() => page.role('link', /^Lesson: /)))
   await page.shows(() => page.get('lesson-way-back'))
-  await ask(page, 'desired-state')
+  await ask(page, 'first-manifest')
   expect(tabsOf(page).map(({ name }) => name)).toContain('my-web.yaml')
   await page.write('# In the lesson')
   await page.reload()
