@@ -10,6 +10,7 @@ import { readSetting } from '../base/saved-data'
 import { shellHistoryStore } from '../commands/shell/shell-history'
 import { closedTabs } from '../editor/tabs/closed-tabs'
 import { activeTab, exampleHintOf, isEdited, tabsStore } from '../editor/tabs/tabs'
+import { restoreSnapshot } from '../editor/tabs/tabs-snapshot'
 import { readTabLesson } from '../lessons/tab-lesson'
 import { recentIds } from '../palette/find'
 import { allowedSites } from '../session/downloads/allowed-sites'
@@ -121,6 +122,16 @@ it("loads a teacher's example for the class, and a lesson's way back", () => {
     broughtExample: { destination: { title: 'Liveness or readiness' } },
   })
   expect(readTabLesson()?.wayBack?.runId).toBe('715cfa51-f25e-4f8f-a510-551c150c2bac')
+})
+
+it("loads the user's tabs of a lesson's way back", () => {
+  const saved: Record<string, string> = JSON.parse(readFixture('way-back.json'))
+  for (const [key, text] of Object.entries(saved)) sessionStorage.setItem(key, text)
+  const page = pageFixture()
+  restoreSnapshot(page, readTabLesson()!.wayBack!.editor!)
+  expect(tabsStore(page).getState().tabs).toMatchObject([
+    { name: 'web.yaml', text: expect.stringContaining('replicas: 2') },
+  ])
 })
 
 it("keeps the user's own sizes, each for its kind of work", () => {
