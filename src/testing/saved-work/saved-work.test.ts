@@ -51,13 +51,8 @@ it.each(seeds)("SW1–SW4 hold for a teacher's record with seed %i", (seed) =>
   play(runRecordSwarm, seed),
 )
 
-it.each(seeds)("SW1–SW4 SW6 SW8–SW11 hold for a student's work with seed %i", (seed) =>
+it.each(seeds)("SW1–SW4 SW6 SW8–SW13 hold for a student's work with seed %i", (seed) =>
   play(runStudentSwarm, seed),
-)
-
-it.each([40, 83, 160, 286])(
-  'SW3 holds for a tab that one window closed and another edited, with seed %i',
-  (seed) => play(runStudentSwarm, seed),
 )
 
 const mocked = new Set<string>()

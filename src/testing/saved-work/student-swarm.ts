@@ -54,6 +54,11 @@ class StudentSwarm {
       type: () => tab.editing.type(this.#markCount++),
       typeUnderCommand: () => tab.editing.typeUnder(pick(random, COMMANDS), this.#markCount++),
       typeInExample: () => tab.editing.typeInExample(this.#markCount++),
+      overwriteTab: () =>
+        tab.editing.overwriteTab(random.chance(700) ? 'mv' : 'cp', this.#markCount++),
+      addOrUndo: () => tab.editing[random.chance(400) ? 'add' : 'undoAddition'](this.#markCount++),
+      typeInDetails: () => tab.editing.typeInDetails(this.#markCount++),
+      openStepOrGoBack: () => tab.openStepOrGoBack(this.#markCount++),
       closeOrReopen: () => (random.chance(500) ? tab.editing.closeTab() : tab.editing.reopenTab()),
       sendInput: () => tab.sendInput(this.#markCount++),
       earnStep: () => tab.earnStep(this.#markCount++),
@@ -68,6 +73,7 @@ class StudentSwarm {
         random.chance(500)
           ? tab.editing.stepExample(this.#markCount++)
           : tab.editing.leaveExample(),
+      closeLargeFile: () => random.chance(100) && tab.editing.closeLargeFile(),
       save: () => this.#save(tab),
       saveAtOnce: () => tab.save(),
       startWorkshop: async () => {

@@ -5,6 +5,7 @@ import type { LabCommand } from '../../lab/commands/commands'
 import type { Input } from '../../lab/runs/run'
 import type { RunFile } from '../../lab/runs/run-file'
 import type { LabState } from '../../lab/state'
+import type { TabsSnapshot } from '../../ui/session/owners/features'
 import type { Page } from '../../ui/session/owners/page'
 import { Run } from '../../ui/session/owners/run'
 import type { Session } from '../../ui/session/owners/session'
@@ -28,14 +29,17 @@ export class StudentTab {
   #pageMarks: string[] = []
   #inputs: Input[] = []
   #editing!: StudentEditing
+  /** The tabs from before a lesson's step, which a reload keeps. Undefined outside such a step. */
+  #wayBack: TabsSnapshot | undefined
 
   /** The marks of the work that is open. */
   get marks(): string[] {
     const progress = this.#code.progressStore(this.#page).getState()
-    const { marks } = this.#editing
+    const { marks, draftMarks } = this.#editing
     return [
       ...this.#pageMarks,
       ...marks,
+      ...draftMarks,
       ...marksIn([progress, this.#inputs, this.#page.run.start.workshop]),
     ]
   }
@@ -80,6 +84,7 @@ export class StudentTab {
   /** Closes the browser tab, and opens the page in a new one. */
   async reopen(): Promise<void> {
     this.#sessionItems.clear()
+    this.#wayBack = undefined
     await this.load()
   }
 
@@ -138,6 +143,15 @@ export class StudentTab {
     await code.loadFiles(page, page.run.start.workshop!.id)
     await page.editor.freeTabNames()
     return true
+  }
+
+  /** The step uses the playground's run, because only its effect on the tabs matters here. */
+  openStepOrGoBack(mark: number): void {
+    const wayBack = this.#wayBack
+    this.#wayBack = undefined
+    if (this.workshop) return
+    if (wayBack) this.#editing.goBack(wayBack)
+    else this.#wayBack = this.#editing.openStep(mark)
   }
 
   sendInput(mark: number): void {

@@ -1,6 +1,7 @@
 import { beforeEach, expect, it, vi } from 'vitest'
 import type { Page } from '../../session/owners/page'
 import { pageFixture } from '../../session/owners/session-fixture'
+import { openWorkOf } from '../../session/runs/open-work'
 import { noticeStore } from '../../session/view/ui-state'
 import { CLOSED_LENGTH_MAX, CLOSED_TABS_MAX, closedTabs, deleteAllClosed } from './closed-tabs'
 import { exampleHintOf, isEdited, TABS_MAX, tabsStore } from './tabs'
@@ -184,4 +185,19 @@ it('SW9 gives an open tab the room of the largest closed tabs, but only if that 
 it('SW9 closes a tab that fills the storage', () => {
   openAndClose(freshTabs(), 'large.yaml', 'x'.repeat(8000))
   expect(closedNames()).toEqual(['large.yaml'])
+})
+
+it('SW3 leaves a tab that another window has edited since this one failed to close it', () => {
+  const page = pageFixture()
+  const closing = tabsStore(page).getState()
+  const { edit, persist, active } = freshTabs().getState()
+  const working = localStorage
+  vi.stubGlobal('localStorage', { getItem: working.getItem, setItem: storage(0).setItem })
+  closing.close(active)
+  vi.stubGlobal('localStorage', working)
+  edit(active, { text: 'newer' })
+  persist(active)
+  for (const save of openWorkOf(page)) save(false)
+  expect(closedNames()).toEqual(['web.yaml'])
+  expect(freshTabs().getState().tabs).toMatchObject([{ text: 'newer' }])
 })
