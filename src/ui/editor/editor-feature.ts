@@ -3,6 +3,7 @@ import type { Page } from '../session/owners/page'
 import { fileTabs, showAwaited, userFileTabs, writeFileTab } from './awaited/awaited'
 import { chartsStore, writeChartTabs } from './chart/charts'
 import { openInEditor, requestEditorAction } from './editor-commands'
+import { deleteClosed, keepClosed } from './tabs/closed-tabs'
 import { freeTabNames, refreshWorkshopTabs } from './tabs/earlier-tabs'
 import { mergeIntoTab, moveTab } from './tabs/file-changes'
 import {
@@ -13,10 +14,11 @@ import {
   showFile,
   withdrawFile,
 } from './tabs/lesson-files'
-import { tabsStore } from './tabs/tabs'
+import { newTab, tabsStore } from './tabs/tabs'
 import { tabVersion } from './tabs/workshop-tabs'
 
 const loadAnnotationEditor = () => import('./edits/annotation-editor')
+const loadSnapshots = () => import('./tabs/tabs-snapshot')
 
 /** Returns what other features can do with a page's editor. */
 export function createEditor(page: Page): Editor {
@@ -32,6 +34,8 @@ export function createEditor(page: Page): Editor {
     writeFile: (name, text) => writeFileTab(page, name, text),
     mergeFile: (name, merged) => mergeIntoTab(page, name, merged),
     moveFile: (name, newName) => moveTab(page, name, newName),
+    keepClosed: (name, text, replaced) => keepClosed(page, newTab(name, text), replaced),
+    deleteClosed: (key) => deleteClosed(page, key),
     writeChartTabs: () => writeChartTabs(page.shown),
     provideFile: (name, text, cursor) => provideFile(page, name, text, cursor),
     withdrawFile: (name, text) => withdrawFile(page, name, text),
@@ -39,6 +43,8 @@ export function createEditor(page: Page): Editor {
     putFirst: (names, active) => putFirst(page, names, active),
     closeStarter: () => closeStarter(page),
     restoreStarter: () => restoreStarter(page),
+    takeSnapshot: async () => (await loadSnapshots()).takeSnapshot(page),
+    restoreSnapshot: async (snapshot) => (await loadSnapshots()).restoreSnapshot(page, snapshot),
     editAnnotation: async (edit) => (await loadAnnotationEditor()).editAnnotation(page.shown, edit),
     editObjects: async (edits) =>
       (await import('./edits/edit-objects')).editObjects(page.shown, edits),

@@ -58,6 +58,8 @@ export interface TabsState {
   discard(id: string): void
   /** Returns false if `TABS_MAX` tabs are open. */
   reopen(closed: ClosedTab): boolean
+  /** Shows exactly these tabs. The caller has closed all others. */
+  restore(tabs: readonly Tab[], active: string): void
   /** Writes a tab to browser storage. */
   persist(id: string): void
   /** Removes the example's hint from a tab. */
@@ -74,12 +76,12 @@ function headOf(text: string): string {
   return /^[\s\S]*?\n +name: .*(\n|$)/.exec(text)?.[0] ?? ''
 }
 
-function newTabId(): string {
+export function newTabId(): string {
   lastNumber += 1
   return `${Date.now().toString(36)}-${lastNumber}`
 }
 
-function newTab(name: string, text: string, watch?: string): Tab {
+export function newTab(name: string, text: string, watch?: string): Tab {
   const id = newTabId()
   const head = watch === undefined ? undefined : headOf(text)
   return { id, name, text, origin: digestOf(text), cursor: START_CURSOR, watch, head }
@@ -259,6 +261,10 @@ export const tabsStore = pageStore<TabsState>((set, get, page) => {
       if (page.home === page && !get().unpersisted.includes(id)) deleteClosed(page, key)
       return true
     },
+    restore(tabs, active) {
+      change({ tabs, active })
+      for (const { id } of tabs) get().persist(id)
+    },
     dismissHint: (id) => update(id, { watch: undefined }),
     persist(id) {
       const { tabs, unpersisted } = get()
@@ -301,6 +307,12 @@ export const findTab = (page: Page, name: string): Tab | undefined =>
   tabsStore(page)
     .getState()
     .tabs.find((tab) => tab.name === name)
+
+/** Undefined if the tab is closed. */
+export const tabWithId = (page: Page, id: string): Tab | undefined =>
+  tabsStore(page)
+    .getState()
+    .tabs.find((tab) => tab.id === id)
 
 export function activeTab(state: Pick<TabsState, 'tabs' | 'active'>): Tab {
   return state.tabs.find(({ id }) => id === state.active) ?? state.tabs[0]!
