@@ -35,8 +35,8 @@ export default function ClosedTabsDialog() {
       >
         <p ref={summary} tabIndex={-1} className="text-muted outline-none">
           {closed.length === 0 && 'There are no closed tabs. '}
-          This browser keeps the latest {CLOSED_TABS_MAX}, or fewer if they are large. No link
-          includes them.
+          This browser keeps the latest {CLOSED_TABS_MAX}, or fewer if they are large. A link has
+          the text of one only if your cluster has used or created its file.
         </p>
         <ul className="grid grid-cols-[minmax(0,1fr)] gap-1 empty:hidden">
           {closed.map((one) => (
