@@ -12,7 +12,7 @@ const table = {
   ui: [
     'engine/(client|(attached|waiting)-client|delayed-transport|lab-calls|protocol|request-handler)',
     'engine/(apply-copy|download/(clone|github|own-files|route)|trial-worker)',
-    'what-if/(fixes|pool|report|run-report|shortcut|text|trial)',
+    'what-if/(cluster-changes|fixes|pool|report|run-report|shortcut|text|trial)',
     'additions',
     'class',
     'workshops',

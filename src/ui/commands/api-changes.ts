@@ -41,11 +41,13 @@ export function notifyApiWrite(session: Session, write: ApiWrite): void {
     notifyDone(session, { text: `${text}.`, subject, final: { why, before: startedAt } })
     return
   }
-  const operation = () => ({
+  const operation = {
     deleted: changes.flatMap(({ before, after }) => (before ? [] : (after ?? []))),
     written: changes.flatMap(({ before }) => before ?? []),
-  })
-  const undo = { undoes, operation, undo: () => revertChanges(session, changes) }
+  }
+  const confirm = async () =>
+    (await import('./objects/confirm-data-loss')).confirmUndo(session, operation)
+  const undo = { undoes, confirm, undo: () => revertChanges(session, changes) }
   notifyDone(session, { text, subject, undo })
 }
 

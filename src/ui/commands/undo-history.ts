@@ -6,7 +6,6 @@ import type { Subject } from '../session/subject'
 import { type Notice, noticeStore, notify } from '../session/view/ui-state'
 import { applyFailureStore } from '../session/work/apply-failure'
 import { latestAction } from '../session/work/latest-action'
-import type { Operation } from './objects/data-loss'
 
 /** A completed user action that can be undone. */
 export interface UndoableAction {
@@ -15,8 +14,8 @@ export interface UndoableAction {
   /** The description of the undo: `power worker-2 on`. */
   readonly undoes: string
   undo(): Promise<unknown>
-  /** What `undo` would delete and write. Undefined if it can't destroy data. */
-  operation?(): Operation
+  /** Calls `confirmUndo` with what `undo` would change. Undefined if that can't destroy data. */
+  confirm?(): Promise<boolean>
 }
 
 /** A completed user action that can't be undone. */
@@ -71,7 +70,7 @@ interface DoneNotice {
   readonly tone?: Notice['tone']
   /** True if only the editor's files have changed, so that no result follows. */
   readonly isEdit?: true
-  readonly undo?: Pick<UndoableAction, 'undoes' | 'undo' | 'operation'>
+  readonly undo?: Pick<UndoableAction, 'undoes' | 'undo' | 'confirm'>
   /** Set if the action can't be undone. */
   readonly final?: Irreversibility | undefined
 }
@@ -147,11 +146,7 @@ const isUndoable = (action: DoneAction | undefined): action is UndoableAction =>
  * declines a loss of data, the action stays there.
  */
 export async function undoAction(session: Session, action: UndoableAction): Promise<void> {
-  if (action.operation) {
-    const { confirmDataLoss } = await import('./objects/confirm-data-loss')
-    const question = { title: 'Undo, and delete data?', submitLabel: 'Undo and delete' }
-    if ((await confirmDataLoss(session, action.operation(), question)) === 'declined') return
-  }
+  if (action.confirm && !(await action.confirm())) return
   if (!undoHistoryStore(session).getState().actions.includes(action)) return
   removeAction(session, action)
   undoHistoryStore(session).setState({ hasUndone: true })

@@ -26,6 +26,12 @@ export async function confirmDataLoss(
   return losses.length > 0 ? 'confirmed' : 'harmless'
 }
 
+/** Returns false if an Undo would destroy data, and the user declines. */
+export async function confirmUndo(session: Session, operation: Operation): Promise<boolean> {
+  const question = { title: 'Undo, and delete data?', submitLabel: 'Undo and delete' }
+  return (await confirmDataLoss(session, operation, question)) !== 'declined'
+}
+
 /** Returns false if the dialog closes, or another one replaces it, without a confirmation. */
 function ask(session: Session, question: DeletionQuestion): Promise<boolean> {
   const store = actionDialogStore(session)

@@ -6,7 +6,7 @@ import type { Subject } from '../../session/subject'
 import { kubectl } from '../kubectl'
 import { getApiObject } from '../requests'
 import { DATA_IS_GONE, notifyDone } from '../undo-history'
-import { confirmDataLoss } from './confirm-data-loss'
+import { confirmDataLoss, confirmUndo } from './confirm-data-loss'
 import { objectArgs } from './object-args'
 import { recreateObject } from './recreate-object'
 
@@ -41,7 +41,7 @@ export async function deleteObject(session: Session, deletion: Deletion): Promis
   const why = irreversibleReason(before) ?? (consent === 'confirmed' ? DATA_IS_GONE : undefined)
   const undo = {
     undoes: `create ${title} again`,
-    operation: () => ({ written: [before] }),
+    confirm: () => confirmUndo(session, { written: [before] }),
     undo: () => undoDeletion(session, path, subject, before),
   }
   notifyDone(session, { text, subject, ...(why ? { final: { why, before: time } } : { undo }) })

@@ -13,7 +13,7 @@ import { type Session, timeOf } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
 import { notify } from '../../session/view/ui-state'
 import { inNamespace, kubectl } from '../kubectl'
-import { confirmDataLoss } from '../objects/confirm-data-loss'
+import { confirmDataLoss, confirmUndo } from '../objects/confirm-data-loss'
 import type { Operation } from '../objects/data-loss'
 import { DATA_IS_GONE, type Irreversibility, notifyDone, undoHistoryStore } from '../undo-history'
 import { objectOf, replicasOf, type Workload } from './workload'
@@ -154,7 +154,7 @@ function report(session: Session, before: Count, { value, final }: Written): num
   const text = `${type}/${metadata.name} ${done}`
   const undo = {
     undoes: changeText(session, before, before.value),
-    operation: () => operationOf(session, before, before.value),
+    confirm: () => confirmUndo(session, operationOf(session, before, before.value)),
     async undo() {
       if (!(await write(session, before, before.value))) return
       notifyDone(session, { text: `${text} back to ${before.value}`, subject })
