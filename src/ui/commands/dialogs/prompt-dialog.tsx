@@ -49,7 +49,7 @@ export function PromptDialog({
   }
   return (
     <ModalDialog
-      boxClassName="max-h-[92vh] w-[min(440px,94vw)] overflow-auto"
+      boxClassName="max-h-[92vh] w-[min(440px*var(--type),94vw)] overflow-auto"
       onClose={close}
       role={danger ? 'alertdialog' : 'dialog'}
       className="enlarged p-5"
@@ -59,7 +59,7 @@ export function PromptDialog({
           {title}
         </Heading>
         {children}
-        <div className="mt-5 flex justify-end gap-2">
+        <div className="mt-5 flex flex-wrap justify-end gap-2">
           {onSubmit && (
             <Button
               // A stray Enter or Space must not confirm a loss.

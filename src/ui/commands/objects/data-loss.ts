@@ -67,17 +67,17 @@ function contentLoss(root: KubeObject, listed: readonly KubeObject[]): readonly 
   if (own.length === 0) return []
   const unowned = own.filter((object) => !controllerOf(object))
   const counts = countByKind(unowned.length > 0 ? unowned : own).map(formatKindCount)
-  return [`${root.kind} ${root.metadata.name} is deleted with its ${formatList(counts)}.`]
+  return [`${root.kind} ${root.metadata.name} will be deleted with its ${formatList(counts)}.`]
 }
 
 function claimLoss(cluster: ClusterStore, claim: PersistentVolumeClaim): readonly string[] {
   const { volumeName } = claim.spec
   if (!volumeName || isEphemeral(cluster, claim)) return []
-  const data = `The data of claim ${nameOf(cluster, claim)}`
+  const files = `The files on claim ${nameOf(cluster, claim)}`
   const policy = cluster.persistentVolumes.get(volumeName)?.spec?.persistentVolumeReclaimPolicy
   return policy === 'Retain'
-    ? [`${data} stays on its volume, but a new claim can't bind to that.`]
-    : [`${data} is lost.`]
+    ? [`${files} stay on its volume, but a new claim can't bind to that.`]
+    : [`${files} will be lost.`]
 }
 
 function isEphemeral({ pods }: ClusterStore, claim: PersistentVolumeClaim): boolean {
@@ -92,7 +92,7 @@ function volumeLoss({ metadata, spec, status }: PersistentVolume): readonly stri
   if (status?.phase !== 'Bound') return []
   const claim = `${spec?.claimRef?.name} in ${spec?.claimRef?.namespace}`
   return [
-    `Volume ${metadata.name} has the data of claim ${claim}.`,
+    `Volume ${metadata.name} has the files of claim ${claim}.`,
     'The volume stays Terminating until that claim is deleted.',
   ]
 }
@@ -103,7 +103,7 @@ function reclaimLoss(cluster: ClusterStore, next: PersistentVolume): readonly st
     (spec?.persistentVolumeReclaimPolicy ?? 'Retain') === 'Retain'
   const live = findListed(cluster, next)
   const isReclaimed = live?.status?.phase === 'Released' && isRetained(live) && !isRetained(next)
-  return isReclaimed ? [`The data on the released volume ${live.metadata.name} is lost.`] : []
+  return isReclaimed ? [`The files on the released volume ${live.metadata.name} will be lost.`] : []
 }
 
 /** With `whenScaled: Delete`, the claims of each ordinal that leaves the set's range are deleted. */

@@ -22,7 +22,7 @@ export default function RecreateButton({ path, onRecreate }: Props) {
   const isChallenge = lessonStore.use(({ open }) => open?.lesson.isChallenge)
   const recreation = planRecreation(cluster, path)
   if (!recreation || !isSimulated || isPast || isHidden || isChallenge) return null
-  const { kind, title, effects, losses } = recreation
+  const { title, effects, losses } = recreation
   return (
     <div className="my-1 flex flex-wrap items-center gap-x-2 gap-y-1 text-xs text-muted">
       <Button
@@ -33,8 +33,7 @@ export default function RecreateButton({ path, onRecreate }: Props) {
         Delete and apply{losses.length > 0 && '…'}
       </Button>
       <span id={lossId} data-testid="recreation-loss">
-        Only a new {kind} can have this change. This deletes {title}.{' '}
-        {[...losses, effects].join(' ')}
+        To get this change, {title} must be created again. {[...losses, effects].join(' ')}
       </span>
     </div>
   )

@@ -67,8 +67,8 @@ ${pod('reader', 'volumes: [{name: v, persistentVolumeClaim: {claimName: rows}}]'
   await page.until(() =>
     expect(page.text('action-dialog')).toContain('each pod that uses it: reader'),
   )
-  expect(page.text('data-loss')).toBe("The data of claim rows is lost. You can't undo this.")
-  expect(page.text('recreation-loss')).toContain('The data of claim rows is lost.')
+  expect(page.text('data-loss')).toBe("The files on claim rows will be lost. You can't undo this.")
+  expect(page.text('recreation-loss')).toContain('The files on claim rows will be lost.')
   await page.advance('5s')
   expect(livePod('reader')?.metadata).not.toHaveProperty('deletionTimestamp')
   await page.click(page.role('button', 'Delete and apply'))

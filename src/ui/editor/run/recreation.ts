@@ -17,7 +17,6 @@ import type { Message } from './message'
 import { type SubmitOptions, submit } from './submit'
 
 export interface Recreation {
-  readonly kind: string
   /** The object's kind and name, with its namespace if the name isn't enough. */
   readonly title: string
   /** The object, and then the pods that must be deleted with it. */
@@ -80,7 +79,6 @@ export function planRecreation(cluster: ClusterStore, path: string): Recreation 
     pods.length > 0 && `This also deletes each pod that uses it: ${formatList(pods)}.`,
   ]
   return {
-    kind,
     title: `${kind} ${name}${namespaceSuffix(cluster, path)}`,
     deleted,
     args: ['delete', ...objects, ...cascade, '--ignore-not-found'],
