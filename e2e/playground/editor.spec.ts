@@ -273,6 +273,16 @@ test('getting text into the editor', async ({ page }) => {
     await editor.apply(web(1, 'nginx:1.27'))
     await expect(page.getByTestId('outcome')).toBeVisible()
     await expect(page.getByTestId('messages')).toBeHidden()
+  })
+
+  await test.step('a refused Apply returns the focus, and shows the line in place of the cursor', async () => {
+    const fixed = (color: string) =>
+      `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: fixed}\nimmutable: true\ndata:\n  color: ${color}\n${'# filler\n'.repeat(30)}`
+    await editor.apply(fixed('blue'))
+    await editor.apply(fixed('red'))
+    await expect(page.getByTestId('editor').getByRole('textbox')).toBeFocused()
+    await expect(page.getByTestId('line-note').filter({ hasText: 'refused' })).toBeInViewport()
+    await expect(editor.text).toContainText(/color:\sred/)
     await page.getByTestId('terminal-toggle').click()
   })
 

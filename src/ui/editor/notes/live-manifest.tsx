@@ -109,11 +109,17 @@ function useFolding(
   const session = useSession()
   const isApplying = useValue(editorLinkOf(session).applying).length > 0
   const broken = notes.filter(isProblem).flatMap(({ line }) => draftAt(drafts, line) ?? [])
+  const appliedText = useRef<string>(undefined)
+  useEffect(() => {
+    if (isApplying) appliedText.current = editor.text()
+  }, [editor, isApplying])
   const showProblem = useEffectEvent(() => {
     // After a refused Apply, the other problems may only follow from the refused object's absence.
     const isRefused = applyFailureStore(session).getState().failure !== undefined
     const line = notes.find((note) => (isRefused ? note.type === 'refusal' : isProblem(note)))?.line
-    const isEditing = editorLinkOf(session).cursorLine.get() !== undefined
+    // A refused Apply gives the editor the focus, but the user may not have typed since.
+    const isUntouched = isRefused && editor.text() === appliedText.current
+    const isEditing = editorLinkOf(session).cursorLine.get() !== undefined && !isUntouched
     if (line && !isEditing) editor.reveal({ first: line, last: line })
   })
   const opened = useRef<readonly string[]>([])

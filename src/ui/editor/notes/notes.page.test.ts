@@ -3,7 +3,6 @@ import { web } from '../../../testing/page/manifests'
 import { renderPage } from '../../../testing/page/page'
 import { setExercise } from '../../session/teaching/spoilers'
 import { showDetails } from '../../session/view/ui-state'
-import { editorLinkOf } from '../../session/work/editor-link'
 import { shownEditorStore } from '../shown-editor'
 
 const spec = { masters: 1 }
@@ -115,8 +114,6 @@ it('scrolls to a refused line, and not to its consequence', async () => {
   const reveal = vi.spyOn(shownEditorStore(page.owner).getState().shown!.editor, 'reveal')
   await page.click('apply')
   await page.until(() => expect(page.text('messages')).toContain('line 6'))
-  // Typing has ended with the click.
-  editorLinkOf(page.session).cursorLine.set(undefined)
   await page.advance('10s')
   await page.shows(() => expect(page.texts('line-note')).toContain('matches no pods'))
   await page.wait()
