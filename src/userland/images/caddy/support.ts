@@ -49,6 +49,12 @@ export function caddyfileGaps(caddyfile: string): readonly Gap[] {
 /** Returns one gap for the sites' host names, or none if no site has a name. */
 export function hostNameGaps(sites: readonly { readonly host: string }[]): readonly Gap[] {
   const names = [...new Set(sites.map(({ host }) => host).filter(Boolean))].join(', ')
-  const notice = `Kubarium doesn't simulate all effects of the host names ${names}, so Caddy has no automatic HTTPS, and a port's first site also serves unknown hosts`
-  return names ? [ignoredGap('field', names, notice)] : []
+  if (names === '') return []
+  return [
+    ignoredGap(
+      'field',
+      names,
+      `Kubarium doesn't simulate all effects of the host names ${names}, so Caddy has no automatic HTTPS, and a port's first site also serves unknown hosts`,
+    ),
+  ]
 }
