@@ -7,6 +7,7 @@ import { claimNameOf } from '../../../api/storage/claims'
 import { formatList } from '../../base/words'
 import { isBuiltInObject } from '../../kinds/objects/built-in-objects'
 import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
+import { volumePhase } from '../../kinds/storage/storage-kinds'
 import type { ClusterStore } from '../../session/objects/cluster-store'
 import { findListed, listedObjects, namespaceSuffix } from '../../session/objects/listed-objects'
 import { pathOf } from '../../session/objects/object-path'
@@ -88,8 +89,9 @@ function isEphemeral({ pods }: ClusterStore, claim: PersistentVolumeClaim): bool
   )
 }
 
-function volumeLoss({ metadata, spec, status }: PersistentVolume): readonly string[] {
-  if (status?.phase !== 'Bound') return []
+function volumeLoss(volume: PersistentVolume): readonly string[] {
+  if (volumePhase(volume) !== 'Bound') return []
+  const { metadata, spec } = volume
   const claim = `${spec?.claimRef?.name} in ${spec?.claimRef?.namespace}`
   return [
     `Volume ${metadata.name} has the files of claim ${claim}.`,
@@ -102,7 +104,8 @@ function reclaimLoss(cluster: ClusterStore, next: PersistentVolume): readonly st
   const isRetained = ({ spec }: PersistentVolume) =>
     (spec?.persistentVolumeReclaimPolicy ?? 'Retain') === 'Retain'
   const live = findListed(cluster, next)
-  const isReclaimed = live?.status?.phase === 'Released' && isRetained(live) && !isRetained(next)
+  const isReclaimed =
+    live && volumePhase(live) === 'Released' && isRetained(live) && !isRetained(next)
   return isReclaimed ? [`The files on the released volume ${live.metadata.name} will be lost.`] : []
 }
 

@@ -65,7 +65,7 @@ it('records gestures as their commands, and a burst as its last one', async () =
   await page.click(await page.shows(() => page.role('button', 'Write draft')))
   const { value: text } = page.within('editor').select('textarea') as HTMLTextAreaElement
   expect([...new Set(text.match(/^(kubectl scale|lab (add|power)).*/gm))]).toEqual([
-    'kubectl scale deployment/web --replicas=5',
+    'kubectl scale deployment/web -n default --replicas=5',
     'lab addWorker',
     'lab powerOff worker-1 --how abrupt',
   ])
