@@ -14,6 +14,7 @@ import { pathOfReference, subjectOfPath } from '../../session/objects/object-pat
 import { equalityRow, limitRow } from '../cluster/comparison'
 import type { Detail, Kind } from '../kind'
 import { claimView, type DiskView, unclaimedVolumeView } from './disk-view'
+import { volumePhase } from './volume-phase'
 
 const STORAGE_API = 'storage.k8s.io/v1'
 
@@ -98,8 +99,6 @@ function sourceText({ spec }: PersistentVolume): string {
   if (local) return `${local.path} on one node`
   return hostPath ? `${hostPath.path} on the pod's node` : 'see the YAML'
 }
-
-export const volumePhase = ({ status }: PersistentVolume): string => status?.phase ?? 'Pending'
 
 export const persistentVolume = {
   status(volume, { storage }) {
