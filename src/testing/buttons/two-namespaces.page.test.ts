@@ -123,7 +123,7 @@ async function pressUndo(): Promise<void> {
 }
 
 /**
- * Presses a button of `namespace`, and then its Undo. kubectl's namespace is chosen anew before each.
+ * Presses a button of `namespace`, and then its Undo. It sets a random kubectl namespace before each.
  * Returns whether the press changed that namespace.
  */
 async function check(label: string, namespace: string, answer: Answer, press: () => unknown) {

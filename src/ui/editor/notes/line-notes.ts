@@ -45,7 +45,7 @@ export interface NotedObject {
   /** Undefined if the object doesn't exist, or the page doesn't list its kind. */
   readonly live?: KubeObject | undefined
   readonly effects?: readonly ApplyEffect[] | undefined
-  /** The namespace that the notes must name, because the text doesn't and another has a namesake. */
+  /** The object's namespace, if the text omits it and another namespace has the same name. */
   readonly namespace?: string | undefined
   /** The ready endpoints of a Service. Undefined for other kinds, and if they aren't known. */
   readonly endpoints?: number | undefined

@@ -32,7 +32,7 @@ export function otherNamespacesOf(cluster: ClusterStore, object: KubeObject): re
 }
 
 /**
- * Returns ` in prod` if the object at an API path has a namesake in another namespace, and otherwise
+ * Returns ` in prod` if another namespace has an object of the same kind and name, and otherwise
  * an empty string. Buttons and dialogs append it to the object's name.
  */
 export function namespaceSuffix(cluster: ClusterStore, path: string): string {
