@@ -38,8 +38,8 @@ function brokenRules(): readonly string[] {
     if (text.clientWidth > 1 && text.scrollWidth > text.clientWidth + 1)
       broken.push(`${text.textContent} is cut`)
   }
-  for (const label of shown('.add-worker > span')) {
-    if (boxOf(label).height > boxOf(label.parentElement!).height) broken.push('Add worker is cut')
+  for (const button of shown('.add-worker')) {
+    if (button.scrollWidth > button.clientWidth) broken.push('Add worker is cut')
   }
   const overlap = (a: DOMRect, b: DOMRect) =>
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 &&

@@ -13,7 +13,7 @@
  * | `stack`, `stack-list` | one owner's pods, collapsed into a count: `data-name`, `data-count`, `data-state` (the worst); the list that it opens. Its pods have no `pod` element |
  * | `split-line`, `split-votes` | the dividing line of a network split; the etcd votes of the left and the right side: `data-can-write` |
  * | `fault-wire` | a cut or slow network link other than the entrance links: `data-fault`, `data-from`, `data-to` |
- * | `minimap`, `machine-timer`, `timer-ring` | the minimap, once the view has moved; the next deadline of an unhealthy machine; a countdown ring |
+ * | `minimap` | the minimap, once the view has moved |
  * | `lane` | `data-zone`: the workers of one zone, when zones are shown side by side |
  * | `moving-messages` | messages on the network links in slow motion: `data-count` (drawn now), `data-seen` (since slow motion started); `latest-messages` has the last ones as text |
  * | `close-up` | the open close-up: `data-kind` |
@@ -26,24 +26,24 @@
  * | `component` | in a machine: `data-name` (`etcd`, `kube-apiserver`, `kubelet`, `runtime`, …), `data-state` (`running`, `starting`: runs but isn't ready, `down`), `data-active` (holds the leader lease), `data-mark` (`held`, `expiring`, `waiting`, `new`, `former`) |
  * | `strip-machine`, `strip-power` | below App: a machine (`data-name`, `data-power`), and its power button |
  * | `power`, `meter`, `node-mark` | in a machine: its power button; the share of CPU or memory that pods request; a label that the user set |
- * | `barrier`, `request-bar` | on a machine: the sign of a cordon or taint, with `data-type`; its pods' requests, with `data-full` |
+ * | `barrier`, `request-bar` | on a machine: the status line of a cordon or taint; its pods' requests, with `data-full` |
  * | `disagreement` | in a machine: the API and the physical state differ; its text explains how |
  * | `pod` | `data-name`, `data-namespace`, `data-state` (see kinds/pod/state.ts), `data-word`, `data-ready`, `data-node` (empty while unscheduled), `data-revision` (`rev 2`, while its workload has pods of several) |
  * | `curtain` | stands for masters that a provider runs: `data-open` while they are shown |
  * | `waiting` | `data-count`, `data-state` (`waiting`, `empty`); the reason is `waiting-reason` |
- * | `deployment`, `workload` | a Deployment, and any other object in the workload row: `data-kind`, `data-name`, `data-tone`, `data-wanted`, `data-ready`; those that don't fit are in the menu of `more-deployments` |
+ * | `deployment`, `workload` | a Deployment, and any other object with a card, or on a workload's card: `data-kind`, `data-name`, `data-tone`, `data-wanted`, `data-ready`; those that don't fit are in the menu of `more-deployments` |
  * | `disk` | a claim, or a volume without one: `data-name`, `data-node` (empty unless one node has it), `data-tone`, `data-attached`; those that don't fit are in the menu of `more-disks`; `cloud-disk` in the provider's inspector |
  * | `service` | `data-name`, `data-namespace`, `data-endpoints` (ready ones), `data-state` |
  * | `wire` | `data-kind` (`entrance`, `link` from a master to an etcd machine, `entry`, `gate`, `endpoint`, `call`, `detour`), `data-ready`; endpoint wires also `data-pod`, `data-service`; wires that carry requests also `data-edge`, and `data-rate` and `data-failed` per second. `failure-mark` (`data-edge`, `data-word`) is where they fail |
- * | `visitors` | the Visitors card (`data-state`), with `visitors-toggle`, `visitors-rate` and `visitors-menu`; `cloud-balancer` is a cloud load balancer's card |
+ * | `visitors` | the Visitors card (`data-state`), with `visitors-open`, which shows `visitors-rate`, `visitors-menu` and the `visitors-toggle` that stops them; `cloud-balancer` is a cloud load balancer's card |
  * | `arrangement` | the switch above the stage; its buttons have `data-arrangement`: `machines`, `app`; `graph` has the same attribute |
- * | `socket`, `extra-pod`, `socket-bar` | on a workload's card: a wanted replica and a pod beyond those have `data-state` (`full`, `starting`, `unready`, `empty`), `data-pod` (`namespace/name`) and `data-old`. A `pod` may have `data-new` or `data-replaced` |
+ * | `socket`, `extra-pod`, `socket-bar` | on a workload's card: a wanted replica and a pod beyond those have `data-state` (`full`, `starting`, `unready`, `empty`), `data-pod` (`namespace/name`) and `data-cube`. A `pod` may have `data-new` or `data-replaced` |
  * | `app-card`, `app-row`, `app-wire` | in App: a card, and a ReplicaSet or Job in it, have `data-object` (`Kind/name`), a card also `data-presence`; a relation has `data-from`, `data-to`, `data-broken`; `app-group` opens a folded group; `app-stale` appears while the API is silent |
- * | `cluster-edge`, `you`, `door`, `edge-stop` | the line around the cluster, the user's card or tag, a way in, and the mark of a request that stopped there |
+ * | `cluster-edge`, `you`, `door`, `edge-stop` | the cluster's shape, the user's card or tag, a way in, and the mark of a request that stopped there |
  * | `frame-fold`, `row-veil` | the button that folds a frame of the rows; what dims a row outside the focus, with `data-name` |
  * | `namespace` | a namespace's frame, in Machines and in App: `data-name`; in its heading, `kubectl-namespace`, and `quota` with `data-full` |
  * | `app-rule`, `app-tag` | the bar that names a marked rule, and a label on one of its cards or wires, which have `data-marked` |
- * | `dns` | the cluster's name servers, beside the Services: `data-ready` (how many), `data-state` |
+ * | `dns` | the cluster's name servers, while they matter: `data-ready` (how many), `data-state` |
  * | `gate` | an Ingress or a Gateway: `data-kind`, `data-name`, `data-state` (`open` once it has an address, `closed`) |
  * | `wire-details` | the inspector's explanation of a wire; `call-details` for a call, and `call-drag` is the line while one is dragged |
  * | `search`, `found` | the name search and its results |

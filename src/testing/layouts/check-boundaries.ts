@@ -39,6 +39,10 @@ export function* checkFrames({ layout, boxes, namespaces }: Picture): Iterable<s
   }
 }
 
+/** Whether a card lies on the edge, and so is a door by itself. */
+const isDoor = ({ scene, layout }: Picture, id: string): boolean =>
+  scene.balancers.includes(id) || (!!layout.rows && id.startsWith(balancerKey('')))
+
 function belongsOutside({ scene }: Picture, id: string): boolean {
   if (id === VISITORS) return !!scene.areVisitorsOutside
   return scene.clients.includes(id) || id === 'provider' || id.startsWith(balancerKey(''))
@@ -49,11 +53,11 @@ export function* checkEdge(picture: Picture): Iterable<string> {
   const you = layout.machines.get(scene.clients[0] ?? '')
   const host = layout.machines.get(scene.terminalHost ?? '')
   if (you && scene.terminalHost) yield 'You has a card, although the terminal runs on a node'
-  if (host && !(layout.youTag && covers(layout.youTag, host))) yield "You isn't on its machine"
-  if (you && !layout.tiers && covers(you, layout.control)) yield 'You is in the control plane'
+  if (host && layout.terminalHost !== scene.terminalHost) yield "You isn't on its machine"
+  if (you && layout.edge && covers(you, layout.control)) yield 'You is in the control plane'
   if (!layout.edge) return
   for (const { type, id, rect } of boxes) {
-    if (type === 'label' || scene.balancers.includes(id)) continue
+    if (type === 'label' || isDoor(picture, id)) continue
     if (belongsOutside(picture, id)) {
       if (covers(rect, layout.edge)) yield `${id} isn't outside the edge`
     } else if (!isInside(rect, layout.edge)) yield `${id} isn't inside the edge`
@@ -80,8 +84,9 @@ function crossingsOf(points: readonly Point[], edge: Rect): readonly Point[] {
 function* wiresOf({ layout, scene, boxes }: Picture): Iterable<[string, string, readonly Point[]]> {
   const cardOf = (id: string) => layout.machines.get(id)
   const pods = boxes.flatMap(({ id, rect, pods }) => {
-    const machine = cardOf(pods?.[0]?.location ?? '')
-    return machine ? { id, rect, machine } : []
+    const node = pods?.[0]?.location ?? ''
+    const machine = cardOf(node)
+    return machine ? { id, rect, machine, node } : []
   })
   const machines = scene.workers.flatMap((id) => {
     const rect = cardOf(id)
@@ -96,29 +101,30 @@ function* wiresOf({ layout, scene, boxes }: Picture): Iterable<[string, string, 
     for (const to of [...cards, ...pods.slice(0, 3), ...machines])
       if (from !== to) yield [from.id, to.id, route(from, to)]
   const [client = '', balancer] = [scene.clients[0], scene.balancers[0]]
-  const [you, entrance] = [cardOf(client), cardOf(balancer ?? client)]
-  if (you && entrance && balancer) yield [client, balancer, entranceWire(layout, entrance, you)]
-  for (const id of entrance ? (scene.workerMasters ?? scene.masters) : []) {
+  yield [client, balancer ?? client, layout.clientWire]
+  for (const id of layout.apiDoor ? (scene.workerMasters ?? scene.masters) : []) {
     const master = cardOf(id)
-    if (master) yield [client, id, entranceWire(layout, entrance!, master)]
+    if (master) yield [client, id, entranceWire(layout, layout.apiDoor!, master)]
   }
-  if (you) for (const pod of pods) yield [client, pod.id, forwardPath(layout, you, pod).points]
+  const master = (scene.workerMasters ?? scene.masters)[0]
+  for (const { id, rect, node } of layout.apiDoor ? pods : [])
+    yield [client, id, forwardPath(layout, { master, node, pod: rect })]
 }
 
 export function* checkDoors(picture: Picture): Iterable<string> {
   const { layout, scene, boxes } = picture
   if (!layout.edge) return
-  const balancer = layout.machines.get(scene.balancers[0] ?? '')
   const doors = new Map<string, Rect>()
+  const onEdge = boxes.find(({ id }) => id.startsWith(balancerKey('')) && isDoor(picture, id))?.rect
   for (const { id, rect } of boxes.filter(({ id }) => belongsOutside(picture, id))) {
     if (id === 'provider') continue
-    const isClient = scene.clients.includes(id)
-    const text = isClient ? 'API address' : 'node port 30080 of any worker'
-    const door = isClient && balancer ? balancer : doorRect(layout, rect, text)
+    const card = scene.clients.includes(id) ? layout.apiDoor : onEdge
+    const door = card ?? doorRect(layout, rect, 'node port 30080 on any worker')
     for (const box of boxes)
-      if (door !== balancer && covers(door, box.rect)) yield `the door of ${id} covers ${box.id}`
+      if (door !== box.rect && covers(door, box.rect)) yield `the door of ${id} covers ${box.id}`
     doors.set(id, inflate(door, TOLERANCE))
   }
+  if (layout.apiDoor) doors.set('', inflate(layout.apiDoor, TOLERANCE))
   for (const [from, to, points] of wiresOf(picture))
     for (const { x, y } of crossingsOf(points, layout.edge))
       if (!contains(doors.get(from), x, y) && !contains(doors.get(to), x, y))

@@ -10,8 +10,8 @@ import type { Box, Picture } from './picture'
 
 type Check = (picture: Picture, before: Picture) => Iterable<string>
 
-/** The width of the icon and padding of a workload's card. */
-const BESIDE_NAME = 34
+/** The width of the padding of a workload's card. */
+const BESIDE_NAME = 20
 
 const isInView = ({ scene, layout: { scale } }: Picture, rect: Rect | undefined) =>
   !!rect && isInside(rect, { x: 0, y: 0, width: scene.width / scale, height: scene.height / scale })
@@ -76,7 +76,7 @@ const CHECKS: Record<Rule, Check> = {
         if (covers(a.rect, b.rect) && !holds(a, b)) yield `${b.id} covers ${a.id}`
   },
   *PC6({ layout: { scale } }) {
-    // The cards' smallest type has 11 px.
+    // The cards' smallest type has 12 px.
     if (scale < 1) yield `the cards have the scale ${scale}`
   },
   PC7: checkFrames,

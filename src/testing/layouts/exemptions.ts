@@ -23,16 +23,12 @@ export const EXEMPTIONS: readonly Exemption[] = [
     rules: ['PC1'],
     reason: 'What is broken is never folded away: a fault unfolds its machine or its component.',
     applies(picture) {
-      const { scene, layout } = picture
+      const { scene } = picture
       const faults = scene.request?.faults ?? {}
-      const unfoldsMasters = scene.width < PHONE_WIDTH && scene.masters.some((id) => faults[id])
-      return hasFocus(picture) || unfoldsMasters || !!layout.tiers?.some(({ kept }) => kept[0])
+      return (
+        hasFocus(picture) || (scene.width < PHONE_WIDTH && scene.masters.some((id) => faults[id]))
+      )
     },
-  },
-  {
-    rules: ['PC1'],
-    reason: "Outside rows, the reason why a pod can't be scheduled gets lines above the workers.",
-    applies: ({ scene, layout }) => !!scene.hasWaitingReason && !layout.rows,
   },
   {
     rules: ['PC3'],
@@ -41,9 +37,9 @@ export const EXEMPTIONS: readonly Exemption[] = [
   },
   {
     rules: ['PC3'],
-    reason: 'On a low stage, dedicated etcd machines take the room of two rows, which are counted.',
-    applies: ({ scene, layout }) =>
-      !!scene.etcd?.[0] && scene.height < LOW_HEIGHT && (layout.rows?.shown.size ?? 0) >= 4,
+    reason:
+      'On a low stage, dedicated etcd machines take the room of some workloads, which are counted.',
+    applies: ({ scene }) => !!scene.etcd?.[0] && scene.height < LOW_HEIGHT,
   },
   {
     rules: ['PC3'],

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { overlaps, type Point, type Rect } from '../../ui/base/rect'
-import { forwardPath } from '../../ui/stage/wires/forward-path'
+import { forwardPath, nearestMaster } from '../../ui/stage/wires/forward-path'
 import { pictureOf } from './picture'
 import { randomCase } from './random-case'
 
@@ -13,29 +13,26 @@ function crosses(points: readonly Point[], { x, y, width, height }: Rect): boole
   })
 }
 
-it("PC5 a port-forward's wire crosses no label, and no card but its pod's machine", () => {
-  const crossings = new Set<string>()
+it("PC5 a port-forward's wire passes a master and its pod's machine, and crosses no other card", () => {
+  const faults = new Set<string>()
   let wireCount = 0
   for (let seed = 1; seed <= Number(process.env.KUBARIUM_CASES ?? 60); seed++) {
     const { layout, scene, boxes } = pictureOf(randomCase(seed))
-    const you = layout.machines.get(scene.clients[0] ?? '')
+    const master = nearestMaster(layout, scene.workerMasters ?? scene.masters) ?? ''
     for (const { rect, pods } of boxes) {
-      const machine = layout.machines.get(pods?.[0]?.location ?? '')
-      if (!you || !machine) continue
+      const node = pods?.[0]?.location ?? ''
+      if (!layout.apiDoor || !layout.machines.has(node)) continue
       wireCount++
-      const { toDoor, points } = forwardPath(layout, you, {
-        rect,
-        machine,
-        hasDisks: layout.hasDisks,
-      })
-      for (const box of boxes) {
-        // A row's wires run across the workers.
-        const isAllowed = box.rect === machine || (layout.rows && scene.workers.includes(box.id))
-        if (!isAllowed && [toDoor, points].some((part) => crosses(part, box.rect)))
-          crossings.add(`seed ${seed}: ${box.id}`)
+      const points = forwardPath(layout, { master, node, pod: rect })
+      const passed = [master, node].filter((id) => layout.machines.has(id))
+      for (const { id, rect } of boxes.filter(({ type }) => type !== 'label')) {
+        // The button for more objects is only a word, like the labels.
+        const isOnTheWay = ['curtain', 'moreChips', ...scene.balancers].includes(id)
+        if (!isOnTheWay && crosses(points, rect) !== passed.includes(id))
+          faults.add(`seed ${seed}: ${id}`)
       }
     }
   }
   expect(wireCount).toBeGreaterThan(0)
-  expect([...crossings]).toEqual([])
+  expect([...faults]).toEqual([])
 })

@@ -12,7 +12,7 @@ const seeds = Array.from(
 
 function summaryOf({ scene, layout, workloads }: Picture): string {
   const { width, height, masters, etcd = [], workers } = scene
-  const name = layout.rows ? 'rows' : layout.tiers ? 'reduced' : 'usual'
+  const name = layout.rows ? 'rows' : layout.tiers ? 'reduced' : 'tiles'
   const machines = [masters, etcd, workers].map(({ length }) => length).join('+')
   return `${name} at ${width}×${height}, ${machines} machines, ${workloads.length} workloads`
 }
@@ -62,8 +62,14 @@ function framed(seed = 1): Picture {
 it.each<[string, (layout: StageLayout) => Partial<StageLayout>]>([
   ["PC8 client isn't outside the edge", ({ edge }) => ({ edge: { ...edge!, y: 0 } })],
   ["PC8 visitors isn't outside the edge", ({ edge }) => ({ edge: { ...edge!, y: 0 } })],
-  ['PC8 You is in the control plane', ({ control }) => ({ control: { ...control, y: 0 } })],
-  ['crosses the edge beside a door', ({ edge }) => ({ edge: { ...edge!, x: MARGIN } })],
+  [
+    'PC8 You is in the control plane',
+    ({ control }) => ({ control: { ...control, y: 0, height: 40 } }),
+  ],
+  [
+    'crosses the edge beside a door',
+    ({ edge }) => ({ edge: { ...edge!, width: edge!.width - MARGIN } }),
+  ],
   ['is outside its frame', ({ rows }) => ({ rows: { ...rows!, frames: new Map() } })],
   [
     'PC7 the frames of default and team-1 overlap',

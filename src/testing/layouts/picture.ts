@@ -5,10 +5,8 @@ import { groupBy } from '../../std/group-by'
 import type { Rect } from '../../ui/base/rect'
 import type { Disk } from '../../ui/kinds/storage/disks'
 import { chooseLayout, wantsRows } from '../../ui/stage/choose-layout'
-import { addWorkerRect } from '../../ui/stage/layout/add-worker'
 import { placeDisks } from '../../ui/stage/layout/disk-row'
 import type { StageLayout } from '../../ui/stage/layout/stage-layout'
-import { trafficLabelRect } from '../../ui/stage/planes/plane-labels'
 import { CellAllocator } from '../../ui/stage/pods/cell-allocator'
 import { type PodIndex, type StagePod, WAITING } from '../../ui/stage/pods/pod-index'
 import { shareLabel } from '../../ui/stage/rows/row'
@@ -62,9 +60,7 @@ function disksOf({ workloads, scene }: LayoutCase, layout: StageLayout, podIndex
 export function pictureOf(given: LayoutCase): Picture {
   const { scene, workloads } = given
   const content = { rows: given.rows, first: 0, rowOf: ({ metadata }: Pod) => metadata.name }
-  const { canAddWorker, workerMasters } = scene
-  const chosen = chooseLayout(scene, wantsRows(scene) ? content : undefined)
-  const layout = { ...chosen, canAddWorker, workerMasters }
+  const layout = chooseLayout(scene, wantsRows(scene) ? content : undefined)
   const { rows, tiers } = layout
   const boxes: Box[] = []
   const add = (type: Box['type'], id: string, rect: Rect | undefined) => {
@@ -77,14 +73,15 @@ export function pictureOf(given: LayoutCase): Picture {
   for (const row of rows?.shown.values() ?? []) {
     const hasPending = workloads.some(({ id, pods }) => id === row.id && pods.includes(WAITING))
     if (row.kind) add('object', row.id, (hasPending ? shareLabel(row) : row).label)
-    add('object', `autoscaler of ${row.id}`, row.autoscaler)
   }
   for (const id of ['provider', 'curtain', 'moreChips'] as const) add('object', id, layout[id])
-  for (const id of ['head', 'foot'] as const) add('label', id, rows?.[id])
+  add('label', 'head', rows?.head)
+  if (rows?.firstMax) add('label', 'foot', rows.foot)
   for (const { role, line } of tiers ?? []) add('label', `folded ${role}`, line)
-  add('label', 'Add worker', addWorkerRect(layout, scene.workers))
-  if (!tiers && !workerMasters) add('label', 'Control plane', layout.controlLabel)
-  if (!tiers && !rows?.isSlim) add('label', 'Traffic', trafficLabelRect(layout))
+  for (const id of ['addWorker', 'wantsLabel', 'trafficLabel'] as const)
+    add('label', id, layout[id])
+  if (layout.control.height > 0) add('label', 'Control plane', layout.controlLabel)
+
   const podIndex = podIndexOf(given)
   for (const [id, { rect }] of disksOf(given, layout, podIndex)) add('disk', id, rect)
   const { locations } = new CellAllocator().arrange(podIndex, layout, scene.masters)

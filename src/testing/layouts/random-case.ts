@@ -2,7 +2,6 @@
 
 import { type Random, randomStream } from '../../sim/random'
 import type { Scene } from '../../ui/stage/choose-layout'
-import { balancerKey } from '../../ui/stage/layout/service-row'
 import { WAITING } from '../../ui/stage/pods/pod-index'
 import type { Row } from '../../ui/stage/rows/row'
 import { frameRows } from '../../ui/stage/rows/row-frames'
@@ -129,9 +128,9 @@ export function randomCase(seed: number): LayoutCase {
     areVisitorsOutside: !!entryPoints[0] || random.chance(500),
     hasFrames: made.length > 0,
     terminalHost: !cluster.hasProvider && random.chance(100) ? host : undefined,
-    hasMeters: random.chance(500),
+    hasWorkerFoot: random.chance(500),
     hasDisks: workloads.some(({ hasDisk }) => hasDisk),
-    isLargeApp: workloads.length >= 4,
+    isLargeApp: workloads.length >= 3,
     isCurtainOpen: false,
     hasStory: false,
     request: {
@@ -151,7 +150,7 @@ export function randomCase(seed: number): LayoutCase {
     workloads: [...workloads.map(({ id }) => id), ...entryPoints.map(() => PROXY)],
     transient: [],
     services: services.map((key) => ({ key, isExposed: false })),
-    entries: [...cloudBalancers.map(balancerKey), ...entryPoints],
+    entries: entryPoints,
     selections,
     links: selections,
     autoscaled: workloads.filter((one) => one.hasAutoscaler).map(({ id }) => id),

@@ -24,7 +24,6 @@ const knownCycles = {
   'src/ui/kinds/wire/wire-view.ts': 2,
   'src/ui/session/objects/cluster-store.ts': 3,
   'src/ui/session/owners/session.ts': 3,
-  'src/ui/stage/layout/stage-layout.ts': 7,
   'src/ui/tables/rows.ts': 2,
   'src/userland/files/node.ts': 5,
   'src/userland/shell/language/shell.ts': 37,

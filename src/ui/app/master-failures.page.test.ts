@@ -17,7 +17,7 @@ it("keeps working after the etcd leader's master is powered off", async () => {
   expect(marked('former')).toEqual([`component:${name}/etcd`])
   expect(marked('new')).toEqual([`component:${leader()}/etcd`])
   const expiring = marked('expiring')
-  expect(page.texts('component', { mark: 'expiring' })[0]).toMatch(/Lease \d+\ss/)
+  expect(page.text('machine', { name })).toMatch(/Lease( expires in|:) \d+\ss/)
   await page.settle()
   expect(leader()).not.toBe(name)
   expect(marked('former')).toEqual([`component:${name}/etcd`, ...expiring])

@@ -11,12 +11,12 @@ import { useSession } from '../session/owners/contexts'
 import type { Session } from '../session/owners/session'
 import { derive } from '../session/sources/derive'
 import { useValue } from '../session/sources/hooks'
-import { useStageView } from '../session/view/direction-state'
+import { directionStore, useStageView } from '../session/view/direction-state'
 import { filterStore, isFiltering } from '../session/view/filter-state'
 import { presenterStore } from '../session/view/presenter-mode'
 import { xrayStore } from '../session/view/xray-state'
 import { ArrangementSwitch } from '../stage/arrangement-switch'
-import { FocusButton } from '../stage/focus/focus-button'
+import { FocusButton, focusToggle } from '../stage/focus/focus-button'
 import { XrayButton } from '../stage/xray/xray-button'
 import { DetailsButton } from './panel-buttons'
 
@@ -41,11 +41,16 @@ export function StageBar() {
   )
   const hasFilter = filterStore.use(isFiltering)
   const hasSearch = (hasFilter && !isPresenting) || isRequested || isLarge
+  const isDirected = directionStore.use((state) => !!focusToggle(state) || !!state.shown.open)
   useEffect(() => trackLinkFaults(session.lab), [session])
   return (
     <>
       {(!isPresenting || hasSearch) && (
-        <search className="stage-bar" aria-label="What the stage shows">
+        <search
+          className="stage-bar"
+          aria-label="What the stage shows"
+          data-shares-line={(showsMachines && !hasSearch && !isDirected) || undefined}
+        >
           {!isPresenting && <ArrangementSwitch hasTables={isLarge} />}
           {!isPresenting && <DetailsButton />}
           {showsMachines && isXrayOn && <XrayButton />}

@@ -128,7 +128,7 @@ export function Workspace({ isAside = false }: { readonly isAside?: boolean }) {
 const StagePanel = memo(({ head }: { readonly head: Ref<HTMLDivElement> }) => {
   const tables = useStageView() === 'tables'
   return (
-    <div className="stage-panel flex h-full flex-col bg-stage">
+    <div className="stage-panel flex h-full flex-col bg-page">
       <div ref={head} className="stage-head enlarged">
         <StageBar />
       </div>
@@ -137,7 +137,7 @@ const StagePanel = memo(({ head }: { readonly head: Ref<HTMLDivElement> }) => {
           <TablesView />
         </Lazy>
       ) : (
-        <Lazy key="stage" what="The stage" fallback={<div className="flex-1 bg-stage" />}>
+        <Lazy key="stage" what="The stage" fallback={<div className="flex-1 bg-page" />}>
           <ArrangedStage />
         </Lazy>
       )}

@@ -58,7 +58,7 @@ it('steps through the captions of a crash loop, and jumps to the next restart', 
   }
   expect(caption()).toMatch(/keeps ending.*The next try is in \d+ s\./)
   expect(page.get('pod').dataset.state).toBe('backing-off')
-  expect(page.select('.pod-restarts').title).toMatch(/\d restarts?/)
+  expect(page.text('pod')).toMatch(/\d restarts?|↻\d/)
   const before = page.time
   await page.press('j')
   expect(page.text('notice')).toContain('the kubelet restarts crash')

@@ -172,7 +172,7 @@ describe("a Deployment's actions", () => {
     await page.press('{Enter}')
     await page.until(() => expect(page.pods({ word: 'ImagePullBackOff' }).length).toBe(1))
     expect(page.readyPods('web-')).toHaveLength(1)
-    await page.until(() => expect(page.text('deployment')).toContain('Deployment, update stuck'))
+    await page.until(() => expect(page.text('deployment')).toContain('update stuck'))
   })
 
   it('share the palette with other actions, which explain why they are disabled', async () => {

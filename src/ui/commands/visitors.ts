@@ -11,7 +11,6 @@ import { isEmbedded } from '../base/modes/embedded'
 import { SECOND } from '../base/time'
 import { formatCount } from '../base/words'
 import { newFrontDoor } from '../kinds/traffic/new-front-door'
-import { TRAFFIC_RATES } from '../kinds/traffic/traffic'
 import {
   addressText,
   isAtAnyWorker,
@@ -24,8 +23,6 @@ import { sessionStore } from '../session/owners/stores'
 import { waitFor } from '../session/sources/wait-for'
 import { isLessonRun } from '../session/teaching/lesson-run'
 import { workshopProgressOf } from '../session/teaching/open-workshop'
-import { openDialog } from '../session/view/ui-state'
-import { offersWhatIf } from '../session/work/what-if'
 import type { ObjectAction, PageAction } from './action'
 import { browserAction } from './browser/browser-action'
 import { openConnectionTest, stopTraffic, visitTimeoutOf } from './connection-test'
@@ -267,24 +264,6 @@ function machineTargets(session: Session, targets: readonly Target[], { url }: T
   })
 }
 
-/** Stands in for the slider and What if?, for which a small card has no room. */
-function cardControls(session: Session, { perSecond }: Visit): MenuGroups[number] {
-  const { page } = session
-  const rates = [
-    TRAFFIC_RATES.find((rate) => rate > perSecond),
-    TRAFFIC_RATES.findLast((rate) => rate < perSecond),
-  ].filter((rate) => rate !== undefined)
-  const whatIf = { id: 'what-if', label: 'What if?', run: () => openDialog(page, 'what-if') }
-  return [
-    ...rates.map((rate) => ({
-      id: `rate ${rate}`,
-      label: `Send ${rate > perSecond ? 'more' : 'fewer'}: ${rate} per second`,
-      run: () => void setVisitorRate(session, rate),
-    })),
-    ...(offersWhatIf(session) && !page.run.isRewind ? [whatIf] : []),
-  ]
-}
-
 /** The card's menu: addresses, including the links of the latest response, and other streams. */
 export function visitorsMenu(session: Session): MenuGroups {
   const stream = shownStream(session)
@@ -309,11 +288,16 @@ export function visitorsMenu(session: Session): MenuGroups {
   })
   const others = session.lab.get()?.traffic?.filter((other) => other !== stream) ?? []
   return [
-    cardControls(session, visit),
     [...urls].slice(0, MENU_URLS_MAX).map((url) => {
-      const { from } = entrances.find((entrance) => entrance.urls.includes(url)) ?? visit
+      const entrance = entrances.find(({ urls }) => urls.includes(url))
+      const { from } = entrance ?? visit
+      // A node port doesn't tell which Service it leads to.
+      const owner = entrance && entrances[1] && isAtAnyWorker(url) ? `${entrance.key} at ` : ''
       const target = targets.find((one) => one.url === url) ?? { from, url }
-      return { ...choice(addressText(url), url === visit.url, target), label: visitText(target) }
+      return {
+        ...choice(addressText(url), url === visit.url, target),
+        label: owner + visitText(target),
+      }
     }),
     atMachines.map(([name, target]) =>
       choice(`Only ${name} (${addressText(target.url)})`, target.url === visit.url, target),

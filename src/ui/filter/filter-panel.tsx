@@ -7,7 +7,8 @@ import { useOpenOverlay } from '../base/controls/open-overlays'
 import { labelError } from '../kinds/cluster/matcher'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import type { PodState } from '../kinds/pod/state'
-import { PodIcon, podToneClass } from '../marks/pod-icon'
+import { cubeOf, podToneClass } from '../marks/looks'
+import { Cube } from '../marks/pod-cube'
 import { namespaceNames } from '../session/objects/namespace-names'
 import { useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
@@ -68,10 +69,7 @@ export default function FilterPanel({ anchor, onClose }: Props) {
           onChange={(next) => set({ states: next })}
           text={(state) => (
             <>
-              <PodIcon
-                view={{ state, word: '', sentence: '', restarts: 0, progress: 0.5 }}
-                size={12}
-              />
+              <Cube look={cubeOf({ state })} size={14} />
               {stateWords[state]}
             </>
           )}

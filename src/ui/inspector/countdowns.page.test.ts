@@ -12,7 +12,7 @@ it("counts a heartbeat and a toleration down to the controllers' deadlines", asy
   await page.shows(() => expect(page.text('lease')).toMatch(/becomes NotReady in [45]\d s/))
 
   await page.act(page.machine('worker-1'), /^Power off/)
-  expect(page.text('machine-timer')).toMatch(/^NotReady ?in [45]\d s$/)
+  expect(page.text('inspector')).toMatch(/becomes NotReady in [45]\d s/)
   await page.press('j', document.body)
   await page.shows(() => expect(page.machine('worker-1').dataset.ready).toBe('Unknown'))
 

@@ -1,54 +1,23 @@
-import fs from 'node:fs'
 import { expect, it } from 'vitest'
-import {
-  BARRIER_LOOKS,
-  FULL_LOOK,
-  type Look,
-  STATE_LOOKS,
-  TRAIT_LOOKS,
-  WARNING_LOOKS,
-} from './looks'
+import { cubeOf, MARK_LOOKS, STATE_LOOKS } from './looks'
+import { CUBE_SIGNS } from './pod-cube'
 
-const looks: readonly (readonly [string, Look])[] = Object.entries({
-  ...STATE_LOOKS,
-  ...TRAIT_LOOKS,
-  ...WARNING_LOOKS,
-  ...BARRIER_LOOKS,
-  full: FULL_LOOK,
+it('gives each state and mark its own word, so that none differs only by color', () => {
+  const words = Object.values({ ...STATE_LOOKS, ...MARK_LOOKS }).map(({ word }) => word)
+  expect(new Set(words).size).toBe(words.length)
 })
 
-/** Returns the pairs that look alike without their colors and words. */
-function twinsAmong(all: typeof looks): string[] {
-  const isTwin = (a: Look, b: Look) =>
-    a.edge === b.edge && a.fill === b.fill && a.corners === b.corners && a.icon === b.icon
-  return all.flatMap(([name, look], index) =>
-    all.slice(index + 1).flatMap(([other, twin]) => (isTwin(look, twin) ? `${name} ${other}` : [])),
-  )
-}
-
-it('gives no two states the same look, or looks that differ only by color', () => {
-  expect(twinsAmong(looks)).toEqual([])
-  expect(new Set(looks.map(([, { word }]) => word)).size).toBe(looks.length)
-  const recolored: Look = { ...STATE_LOOKS.ready, paint: 'gray', tone: 'red', word: 'other' }
-  expect(twinsAmong([...looks, ['recolored', recolored]])).toEqual(['ready recolored'])
+it('gives each cube that is not solid its own sign', () => {
+  const signs = Object.values(CUBE_SIGNS)
+  expect(new Set(signs).size).toBe(signs.length)
 })
 
-it('keeps gray for the pods that do not run', () => {
-  const gray = looks.filter(([, { paint }]) => paint === 'gray').map(([name]) => name)
-  expect(gray).toEqual(['succeeded', 'off'])
+it('keeps the solid cube for a lost pod that still runs, and not for one whose machine is off', () => {
+  expect(cubeOf({ state: 'unknown', stillRuns: true })).toBe('ready')
+  expect(cubeOf({ state: 'off' })).toBe('lost')
 })
 
-it('has a different rule in the style sheet for each edge, fill and corner', () => {
-  const css = fs.readFileSync(new URL('./looks.css', import.meta.url), 'utf8')
-  const selectors = new Set(
-    looks.flatMap(([, { edge, fill, corners }]) => [
-      ...(edge === 'none' ? [] : [`[data-edge="${edge}"] {`]),
-      // A bar's blocks are elements.
-      ...(fill === 'blocks' ? [] : [`[data-fill="${fill}"] {`]),
-      ...(corners ? [`[data-corners="${corners}"] {`] : []),
-    ]),
-  )
-  const rules = [...selectors].map((selector) => css.split(selector)[1]?.split('}')[0])
-  expect(rules).not.toContain(undefined)
-  expect(new Set(rules).size).toBe(selectors.size)
+it('draws an old pod paler only while it is ready, so that its failure still shows', () => {
+  expect(cubeOf({ state: 'ready' }, true)).toBe('old')
+  expect(cubeOf({ state: 'backing-off' }, true)).toBe('failing')
 })

@@ -1,111 +1,67 @@
 // The one look of each state that a course teaches. The stage's cards and canvases, the list of
-// symbols and the manual's picture are drawn from this table, with the rules of looks.css.
-import './looks.css'
-import {
-  Activity,
-  Ban,
-  Check,
-  CircleDashed,
-  CircleDot,
-  CircleHelp,
-  Flag,
-  HeartPulse,
-  History,
-  Hourglass,
-  type LucideIcon,
-  Minus,
-  PowerOff,
-  RotateCw,
-  ShieldHalf,
-  X,
-} from 'lucide-react'
+// symbols and the manual's picture are drawn from this table.
+
 import type { Tone } from '../kinds/kind'
 import type { BarrierType } from '../kinds/machine/node-marks'
-import type { PodState, PodView, PodWarning } from '../kinds/pod/state'
+import type { PodState, PodView } from '../kinds/pod/state'
+import type { CubeLook } from './pod-cube'
 
 export interface Look {
   readonly word: string
   readonly meaning: string
-  /** The color of the box: that of the pod's workload, that of `tone`, or gray. */
-  readonly paint: 'workload' | 'tone' | 'gray'
-  /** The color of the icon. */
+  readonly cube: CubeLook
+  /** The color of the word. */
   readonly tone: Tone
-  readonly edge: 'none' | 'solid' | 'dashed' | 'thick'
-  readonly fill: 'none' | 'soft' | 'hatched' | 'striped' | 'checked' | 'dotted' | 'blocks'
-  /** Undefined for the usual, slightly rounded corners. */
-  readonly corners?: 'round' | 'square'
-  readonly icon?: LucideIcon
   /** True if only the simulator knows the state, so that an attached cluster never has it. */
   readonly isSimulated?: true
 }
 
 export type StateLookName = PodState | 'still-runs'
-type IconLook = Look & { readonly icon: LucideIcon }
 
 /** Every pod has exactly one of these. */
 // biome-ignore format: one row per state
-export const STATE_LOOKS: { readonly [name in StateLookName]: IconLook } = {
-  unscheduled: { word: 'Pending', meaning: 'has no node yet', paint: 'tone', tone: 'amber', edge: 'dashed', fill: 'none', icon: Hourglass },
-  creating: { word: 'creating', meaning: 'pulls images or starts containers', paint: 'tone', tone: 'blue', edge: 'solid', fill: 'none', icon: CircleDashed },
-  running: { word: 'not ready', meaning: 'runs, but gets no requests', paint: 'tone', tone: 'blue', edge: 'solid', fill: 'none', icon: CircleDot },
-  ready: { word: 'ready', meaning: "gets requests; has its workload's color", paint: 'workload', tone: 'green', edge: 'none', fill: 'soft', icon: Check },
-  'backing-off': { word: 'backing off', meaning: 'failed; the ring counts down to the next try', paint: 'tone', tone: 'red', edge: 'none', fill: 'soft', icon: RotateCw },
-  failed: { word: 'failed', meaning: "failed; won't restart", paint: 'tone', tone: 'red', edge: 'none', fill: 'soft', icon: X },
-  succeeded: { word: 'succeeded', meaning: 'has finished, and no longer runs', paint: 'gray', tone: 'green', edge: 'solid', fill: 'soft', icon: Flag },
-  terminating: { word: 'terminating', meaning: 'is deleted, and shuts down', paint: 'workload', tone: 'grey', edge: 'none', fill: 'hatched', icon: Minus },
-  unknown: { word: 'node lost', meaning: 'its node sends no heartbeat; it may still run', paint: 'workload', tone: 'grey', edge: 'dashed', fill: 'none', icon: CircleHelp },
-  'still-runs': { word: 'still runs', meaning: 'Kubernetes has lost it, but it runs', paint: 'workload', tone: 'amber', edge: 'dashed', fill: 'soft', icon: Activity, isSimulated: true },
-  off: { word: 'off', meaning: 'its machine is off; the label is what the API reports', paint: 'gray', tone: 'grey', edge: 'dashed', fill: 'soft', icon: PowerOff, isSimulated: true },
+export const STATE_LOOKS: { readonly [name in StateLookName]: Look } = {
+  unscheduled: { word: 'Pending', meaning: 'has no node yet', cube: 'missing', tone: 'amber' },
+  creating: { word: 'creating', meaning: 'pulls images or starts containers', cube: 'starting', tone: 'blue' },
+  running: { word: 'not ready', meaning: 'runs, but gets no requests', cube: 'starting', tone: 'blue' },
+  ready: { word: 'ready', meaning: "gets requests; has its workload's color", cube: 'ready', tone: 'green' },
+  'backing-off': { word: 'backing off', meaning: 'failed, and waits for the next try', cube: 'failing', tone: 'red' },
+  failed: { word: 'failed', meaning: "failed; won't restart", cube: 'failing', tone: 'red' },
+  succeeded: { word: 'succeeded', meaning: 'has finished, and no longer runs', cube: 'done', tone: 'green' },
+  terminating: { word: 'terminating', meaning: 'is deleted, and shuts down', cube: 'leaving', tone: 'grey' },
+  unknown: { word: 'node lost', meaning: 'its node sends no heartbeat; it may still run', cube: 'lost', tone: 'grey' },
+  'still-runs': { word: 'still runs', meaning: 'Kubernetes has lost it, but it runs', cube: 'ready', tone: 'amber', isSimulated: true },
+  off: { word: 'off', meaning: 'its machine is off; the label is what the API reports', cube: 'lost', tone: 'grey', isSimulated: true },
 }
 
-/** What a pod can be besides its state. `old` and `ownerless` change its shape. */
+/** The words that a running pod can have in place of its status. */
 // biome-ignore format: one row per state
-export const TRAIT_LOOKS = {
-  old: { word: 'old', meaning: 'has an earlier revision than its workload', paint: 'workload', tone: 'green', edge: 'thick', fill: 'none', corners: 'round' },
-  ownerless: { word: 'no owner', meaning: 'no controller would replace it', paint: 'workload', tone: 'green', edge: 'solid', fill: 'soft', corners: 'square' },
-  new: { word: 'new', meaning: 'was created a moment ago', paint: 'workload', tone: 'green', edge: 'none', fill: 'soft' },
+export const MARK_LOOKS = {
+  old: { word: 'old', meaning: 'has an earlier revision than its workload', cube: 'old', tone: 'grey' },
+  new: { word: 'new', meaning: 'has the latest revision, or was created a moment ago', cube: 'ready', tone: 'grey' },
+  ownerless: { word: 'no owner', meaning: 'no controller would replace it', cube: 'ready', tone: 'grey' },
+  probe: { word: 'probe fails', meaning: 'its latest probe has failed', cube: 'ready', tone: 'amber', isSimulated: true },
+  'old-value': { word: 'old value', meaning: 'its ConfigMap or Secret has changed', cube: 'ready', tone: 'amber', isSimulated: true },
+  budget: { word: 'eviction refused', meaning: 'a PodDisruptionBudget protects it', cube: 'ready', tone: 'amber', isSimulated: true },
 } as const satisfies { readonly [name: string]: Look }
 
-// biome-ignore format: one row per state
-export const WARNING_LOOKS: { readonly [type in PodWarning['type']]: IconLook } = {
-  probe: { word: 'probe fails', meaning: 'its latest probe has failed', paint: 'tone', tone: 'amber', edge: 'solid', fill: 'soft', icon: HeartPulse, isSimulated: true },
-  'old-value': { word: 'old value', meaning: 'its ConfigMap or Secret has changed', paint: 'tone', tone: 'amber', edge: 'solid', fill: 'soft', icon: History, isSimulated: true },
-  budget: { word: 'eviction refused', meaning: 'a PodDisruptionBudget protects it', paint: 'tone', tone: 'amber', edge: 'solid', fill: 'soft', icon: ShieldHalf, isSimulated: true },
+/** What a cordon or a taint does to a machine. */
+export const BARRIER_MEANINGS: { readonly [type in BarrierType]: string } = {
+  cordoned: 'gets no new pods',
+  NoSchedule: 'gets only new pods that tolerate the taint',
+  NoExecute: "also evicts the pods that don't tolerate it",
+  PreferNoSchedule: 'is avoided if another node fits',
 }
 
-/** The barrier across a machine's top. */
-// biome-ignore format: one row per state
-export const BARRIER_LOOKS: { readonly [type in BarrierType]: Look } = {
-  cordoned: { word: 'cordoned', meaning: 'gets no new pods', paint: 'tone', tone: 'amber', edge: 'solid', fill: 'striped', icon: Ban },
-  NoSchedule: { word: 'NoSchedule', meaning: 'gets only new pods that tolerate the taint', paint: 'tone', tone: 'amber', edge: 'solid', fill: 'checked' },
-  NoExecute: { word: 'NoExecute', meaning: "also evicts the pods that don't tolerate it", paint: 'tone', tone: 'red', edge: 'thick', fill: 'checked' },
-  PreferNoSchedule: { word: 'PreferNoSchedule', meaning: 'is avoided if another node fits', paint: 'tone', tone: 'amber', edge: 'none', fill: 'dotted' },
-}
+type StateView = Pick<PodView, 'state' | 'stillRuns'>
 
-/** The bar of a worker's requests. */
-// biome-ignore format: like the rows above
-export const FULL_LOOK: Look = { word: 'full', meaning: "has no room for another of its pods; each block is a pod's request", paint: 'workload', tone: 'amber', edge: 'solid', fill: 'blocks' }
-
-export const lookNameOf = (view: Pick<PodView, 'state' | 'stillRuns'>): StateLookName =>
+export const lookNameOf = (view: StateView): StateLookName =>
   view.stillRuns ? 'still-runs' : view.state
 
-export function lookAttributes({ paint, edge, fill, corners }: Look) {
-  return { 'data-paint': paint, 'data-edge': edge, 'data-fill': fill, 'data-corners': corners }
+/** Returns a pod's cube. That of an earlier revision is paler while it is solid. */
+export function cubeOf(view: StateView, isOld = false): CubeLook {
+  const { cube } = STATE_LOOKS[lookNameOf(view)]
+  return isOld && cube === 'ready' ? 'old' : cube
 }
 
-export interface Traits {
-  readonly isOld?: boolean | undefined
-  readonly isOwnerless?: boolean | undefined
-}
-
-/** Returns the look of a pod's box. A trait always sets its corners, and the rest if it is ready. */
-export function boxLook(name: StateLookName, { isOld, isOwnerless }: Traits = {}): Look {
-  const trait = isOld ? TRAIT_LOOKS.old : isOwnerless ? TRAIT_LOOKS.ownerless : undefined
-  if (!trait) return STATE_LOOKS[name]
-  return name === 'ready' ? trait : { ...STATE_LOOKS[name], corners: trait.corners }
-}
-
-/** Returns the attributes that draw the box of a pod or of a stack. */
-export function boxAttributes(name: StateLookName, traits?: Traits) {
-  return { 'data-look': name, ...lookAttributes(boxLook(name, traits)) }
-}
+export const podToneClass = (state: PodState): string => `tone-${STATE_LOOKS[state].tone}`

@@ -39,15 +39,3 @@ export function useTimers(): ReadonlyMap<string, LabTimer> {
   }, [session])
   return useValue(source)
 }
-
-/** Returns a machine's next timer. Undefined if it has none. */
-export function useMachineTimer(machine: string): LabTimer | undefined {
-  const session = useSession()
-  const source = useMemo(() => {
-    const timers = timersOf(session)
-    return derive([timers], () =>
-      timers.get().find(({ subject }) => subject.kind === 'machine' && subject.key === machine),
-    )
-  }, [session, machine])
-  return useValue(source)
-}

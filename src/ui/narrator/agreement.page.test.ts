@@ -83,6 +83,7 @@ it('names a worker that dies while all masters are off', async () => {
 it("doesn't call the only app partly down, or its front page working", async () => {
   const page = await openApp(1)
   await page.click('visitors-toggle')
+  await page.click('visitors-open')
   await page.advance('3s')
   await power(page, 'powerOff', 'worker-1', 'worker-2', 'worker-3')
   expect(page.text('visitors')).not.toMatch(/Partly|Front page/)

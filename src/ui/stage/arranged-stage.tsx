@@ -19,7 +19,7 @@ export function ArrangedStage() {
   const miss = usePointedAt((state) => state.miss)
   useDoubleClick()
   return (
-    <div className="arranged-stage relative isolate flex min-h-0 flex-1 flex-col bg-stage">
+    <div className="arranged-stage relative isolate flex min-h-0 flex-1 flex-col bg-page">
       {view === 'app' ? <AppStage /> : <MachinesStage />}
       <Suspense>{open && <CloseUpBand key={open.kind} open={open} beside={beside} />}</Suspense>
       {miss && (

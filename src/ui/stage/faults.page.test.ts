@@ -59,7 +59,7 @@ it('offers to move visitors whose node port, name or host is gone', async () => 
   )
   await expectMove('b.example.com')
   await type(page, 'kubectl scale deployment welcome --replicas=0')
-  expect(page.text('visitors')).toContain('0% succeed')
+  expect(page.text('visitors')).toContain('All fail')
 })
 
 it("tells a Service's missing port from an address that nothing has", async () => {
@@ -104,7 +104,7 @@ it("marks no pod on a healthy worker for another worker's slow links", async () 
 it('marks an Ingress with a wrong port, and a pod whose lookup failed', async () => {
   const page = await openVisitedApp({ ingress: true })
   await type(page, 'kubectl create ingress shop --rule="shop.example.com/*=welcome:8080"')
-  expect(page.within('gate').select('.pill-problem').textContent).toContain('8080')
+  expect(page.text('gate')).toContain('8080')
   await type(page, 'kubectl run client --image=curlimages/curl --command -- sleep 600')
   await page.press('a', page.get('gate'))
   await type(page, 'kubectl exec client -- curl missing')
@@ -116,7 +116,7 @@ it('marks an Ingress with a wrong port, and a pod whose lookup failed', async ()
 it("draws a removed worker's Node and its pod until the Node is deleted", async () => {
   const page = await openVisitedApp()
   await type(page, 'lab removeWorker worker-3', '1m')
-  expect(page.text('orphan-node')).toMatch(/No machine.*worker-3.*NotReady/)
+  expect(page.text('orphan-node')).toMatch(/worker-3.*No machine.*NotReady/)
   expect(page.pods({ node: 'worker-3' }).map(({ dataset }) => dataset.look)).toEqual(['off'])
   await page.act(page.get('orphan-node'), 'Delete Node object')
   await page.until(() => expect(page.has('orphan-node')).toBe(false))
@@ -126,22 +126,22 @@ it('names the zone of a managed worker that is alone in it, and offers its outag
   const zones = ['us-central1-a', 'us-central1-b', 'us-central1-c']
   const page = await renderPage({ spec: { provider: 'cloud', hosted: true, masters: 1, zones } })
   const [worker] = page.all('machine', { role: 'worker' })
-  expect(worker?.querySelector('.machine-alerts')?.textContent).toBe('zone us-central1-a')
+  expect(worker?.title).toContain('Zone us-central1-a')
   await page.act(worker!, 'Power off zone us-central1-a')
   expect(worker?.dataset.power).toBe('off')
 })
 
-it('draws only the failing one of three Services strongly', async () => {
+it('draws only the failing one of seven Services strongly', async () => {
   const page = await openVisitedApp()
   const weights = (name: string) =>
     new Set(page.all('wire', { service: `default/${name}` }).map(({ dataset }) => dataset.focus))
   expect(weights('welcome')).toEqual(new Set([undefined]))
-  await type(page, 'for n in a b; do kubectl run $n --image=nginx --port=80 --expose; done')
+  await type(page, 'for n in a b c d e f; do kubectl run $n --image=nginx --port=80 --expose; done')
   await type(page, 'kubectl set image pod/a a=nginx:no-such', '30s')
   expect(['a', 'b'].map(weights)).toEqual([new Set(['lit']), new Set(['faint'])])
 })
 
-it("keeps a crowded pod's status and name, and shows memory where a pod was OOMKilled", async () => {
+it("keeps a crowded pod's status before its name, and shows memory where a pod was OOMKilled", async () => {
   const page = await renderPage({ spec: { masters: 1, workers: 4 } })
   const create =
     'kubectl create deploy storefront --image=nginx:no-such --replicas=12 --dry-run=client -o yaml'
@@ -154,9 +154,8 @@ it("keeps a crowded pod's status and name, and shows memory where a pod was OOMK
   const [broken, killed] = [true, false].map((isBroken) =>
     page.pods().find(({ dataset }) => dataset.name!.startsWith('storefront') === isBroken),
   )
-  expect(broken!.textContent).toContain(
-    `…${broken!.dataset.name!.slice(-5)}${broken!.dataset.word}`,
-  )
+  expect(broken!.textContent).toContain(broken!.dataset.word)
+  expect(broken!.title).toContain(broken!.dataset.name)
   const meters = page.within(page.machine(killed!.dataset.node!)).all('meter')
   expect(meters[0]!.dataset.meter).toContain('memory')
 })

@@ -25,15 +25,17 @@ const apply = (page: TestPage, manifest: string, wait = '30s') =>
   type(page, `kubectl apply -f - <<EOF\n${manifest}EOF`, wait)
 const open = (spec = {}) => renderPage({ spec: { masters: 1, workers: 2, ...spec } })
 const dataOf = (page: TestPage, field: string) => page.pods().map(({ dataset }) => dataset[field])
+const cubeIn = (pod: HTMLElement) => pod.querySelector<SVGElement>('.cube')?.dataset.cube
 const textsIn = (element: HTMLElement, testId: string) =>
   [...element.querySelectorAll(`[data-testid="${testId}"]`)].map(({ textContent }) => textContent)
 
-it('keeps the color of a lost pod that still runs, and grays one whose machine is off', async () => {
+it('keeps the solid cube of a lost pod that still runs, but not of one whose machine is off', async () => {
   const page = await open()
   await apply(page, deployment('web', 2))
   const lost = () => page.pods({ node: 'worker-2' })[0]!
   await type(page, 'ssh worker-2 sudo systemctl stop kubelet', '70s')
-  expect(lost().dataset).toMatchObject({ look: 'still-runs', paint: 'workload', state: 'unknown' })
+  expect(lost().dataset).toMatchObject({ look: 'still-runs', state: 'unknown' })
+  expect(cubeIn(lost())).toBe('ready')
   expect(lost().textContent).toContain('still runs')
 
   setExercise(page.session.page, 0)
@@ -46,7 +48,8 @@ it('keeps the color of a lost pod that still runs, and grays one whose machine i
   expect(lost().dataset).toMatchObject({ look: 'still-runs', state: 'terminating' })
   await page.command({ type: 'powerOff', machine: 'worker-2' })
   await page.advance('1s')
-  expect(lost().dataset).toMatchObject({ look: 'off', paint: 'gray' })
+  expect(lost().dataset.look).toBe('off')
+  expect(cubeIn(lost())).toBe('lost')
 })
 
 it('marks a failing probe, an old value and a refused eviction while they last', async () => {
@@ -81,16 +84,16 @@ it('marks a failing probe, an old value and a refused eviction while they last',
   await expectWarning('true', undefined, '20s')
 })
 
-it('draws a barrier with its effect, and keeps Ready', async () => {
+it('names a cordon and the strongest taint, and keeps the others in the tooltip', async () => {
   const page = await open()
   await type(
     page,
     'kubectl cordon worker-1; kubectl taint node worker-2 a=b:NoSchedule a=b:NoExecute',
   )
-  expect(textsIn(page.machine('worker-1'), 'barrier')).toEqual(['cordoned: no new pods'])
-  expect(textsIn(page.machine('worker-2'), 'barrier').join()).toMatch(/NoExecute,.*NoSchedule$/)
-  for (const name of ['worker-1', 'worker-2'])
-    expect(page.machine(name).querySelector('.node-badge')?.textContent).toBe('Ready')
+  expect(textsIn(page.machine('worker-1'), 'barrier')).toEqual(['Ready, but gets no new pods'])
+  expect(page.text('machine', { name: 'worker-1' })).toContain('Cordoned')
+  expect(page.text('machine', { name: 'worker-2' })).toMatch(/Tainted.*a=b:NoExecute \+1/)
+  expect(page.machine('worker-2').title).toContain('Taint a=b:NoSchedule')
   await type(page, 'kubectl uncordon worker-1')
   expect(textsIn(page.machine('worker-1'), 'barrier')).toEqual([])
 })
@@ -105,32 +108,30 @@ it('fills a bar with requests, and says Pending on the pod that has no room', as
   await type(page, 'kubectl scale deployment web --replicas=4')
   const [hue] = dataOf(page, 'hue')
   expect(bar()?.querySelectorAll(`[data-hue="${hue}"]`)).toHaveLength(3)
-  expect(bar()?.textContent).toBe('full')
+  expect(page.text('machine', { name: 'worker-1' })).toContain('full')
   expect(page.pods({ state: 'unscheduled' })[0]?.textContent).toContain('Pending')
   setExercise(page.session.page, 0)
   await page.wait()
-  expect(bar()?.textContent).toBe('')
+  expect(page.text('machine', { name: 'worker-1' })).not.toContain('full')
 })
 
-it('changes the shape of old pods, and the color only of pods that lose their owner', async () => {
+it('pales old pods, keeps both ReplicaSets after a rollback, and changes the color only of pods that lose their owner', async () => {
   const page = await open()
   await apply(page, deployment('web', 2))
   const hues = dataOf(page, 'hue')
   await type(page, 'kubectl set image deployment/web web=nginx:none')
-  expect(page.pods({ ready: 'true' }).map(({ dataset }) => dataset.corners)).toEqual([
-    'round',
-    'round',
-  ])
+  expect(page.pods({ ready: 'true' }).map(cubeIn)).toEqual(['old', 'old'])
   await type(page, 'kubectl rollout undo deployment/web')
-  expect(dataOf(page, 'corners')).toEqual([undefined, undefined])
+  expect(page.pods().map(cubeIn)).toEqual(['ready', 'ready'])
+  expect(page.texts('workload', { kind: 'ReplicaSet' })).toEqual(['rev 2', 'rev 3'])
   await type(page, 'kubectl delete deployment web --cascade=orphan')
   expect(dataOf(page, 'hue')).toEqual(hues)
   await type(page, 'kubectl delete rs --all --cascade=orphan; kubectl run solo --image=nginx:1.27')
-  expect(dataOf(page, 'corners')).toEqual(['square', 'square', 'square'])
+  expect(page.pods().filter((pod) => pod.textContent.includes('no owner'))).toHaveLength(3)
   expect(new Set([...dataOf(page, 'hue'), ...hues]).size).toBe(2)
 })
 
-it('counts the Pending pods on the card while no scheduler runs', async () => {
+it('says on the card why pods are Pending while no scheduler runs', async () => {
   const page = await open()
   await apply(page, deployment('web', 1))
   await type(
@@ -139,7 +140,8 @@ it('counts the Pending pods on the card while no scheduler runs', async () => {
     '40s',
   )
   await type(page, 'kubectl scale deployment web --replicas=3')
-  expect(page.text('workload-note')).toBe('2 Pending: no scheduler')
+  expect(page.text('workload-note')).toContain('no scheduler')
+  expect(page.get('waiting').dataset.count).toBe('2')
 })
 
 it("keeps a lone workload's sockets and buttons beside a Namespace and a quota", async () => {
@@ -193,9 +195,10 @@ const addNodePort = 'kubectl expose deployment web --name=public --port=80 --typ
 it('moves visitors from inside to a node port, and on to a broken Ingress', async () => {
   const page = await openVisitedFromInside()
   await type(page, addNodePort)
-  await page.until(() => expect(page.text('visitors')).toMatch(/^Visitors.*:3\d{4}.*All succeed/))
+  await page.click('visitors-open')
+  await page.until(() => expect(page.text('visitors')).toMatch(/^Visitors.*All succeed.*:3\d{4}/))
   await type(page, 'kubectl create ingress web --rule="a.example.com/*=public:30080"')
-  const failing = /a\.example\.com.*\D0% succeed/
+  const failing = /All fail.*a\.example\.com/
   await page.until(() => expect(page.text('visitors')).toMatch(failing), { every: '10s' })
 })
 

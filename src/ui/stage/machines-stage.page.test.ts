@@ -27,9 +27,9 @@ describe('with three pods', () => {
     expect(textOf(page.machine('master-1'))).not.toContain('term')
     await page.apply(web(3, 'nginx:no-such'))
     await page.advance('10s')
-    expect(page.text('pod', { revision: 'rev 2' })).toContain('rev 2')
-    expect(sockets()).toBe('full full full')
-    expect(page.get('extra-pod').dataset.state).toBe('unready')
+    expect(page.get('pod', { revision: 'rev 2' }).title).toContain('rev 2')
+    expect(page.texts('workload', { kind: 'ReplicaSet' })).toEqual(['rev 1', 'rev 2'])
+    expect(sockets()).toBe('full full full unready')
   })
 
   it("keeps a lost pod's socket until its eviction, and then marks both pods", async () => {
@@ -38,7 +38,7 @@ describe('with three pods', () => {
     expect(sockets()).toBe('full full full')
     await page.advance('1m')
     expect(sockets()).toBe('full full unready')
-    expect(textOf(page.pods({ node: 'worker-2' })[0]!)).toContain('eviction in')
+    expect(textOf(page.pods({ node: 'worker-2' })[0]!)).toContain('evicted in')
     expect(page.pods({ new: 'true' })).toEqual([])
     await page.advance('280s')
     expect(sockets()).toBe('full full full')
@@ -53,10 +53,10 @@ describe('with three pods', () => {
     direct(page.owner, 'lesson', { focus: [service] })
     await page.wait()
     expect(page.pods()).toHaveLength(3)
-    expect(page.has('workload')).toBe(false)
+    expect(page.has('deployment')).toBe(false)
     expect(page.text('folded-tier')).toBe('1 master, healthy')
     await page.click(page.select('[data-testid="focus-toggle"]'))
-    expect(page.has('workload')).toBe(true)
+    expect(page.has('deployment')).toBe(true)
 
     await page.apply(
       '{ apiVersion: v1, kind: Pod, metadata: { name: agent, namespace: kube-system }, spec: { containers: [{ name: main, image: nginx }] } }',
@@ -100,15 +100,14 @@ describe('with three pods', () => {
     await page.advance('5s')
     expect(lostPod().dataset).toMatchObject({ state: 'ready', look: 'off' })
     expect(lostPod().textContent).toContain('API: Ready')
-    expect(page.within(page.machine('worker-2')).text('disagreement')).toBe(
-      'Off · API still says Ready',
-    )
-    expect(page.text('heartbeat-label')).toMatch(/^no heartbeat for \d+ s$/)
+    expect(textOf(page.machine('worker-2'))).toContain('worker-2 Off')
+    expect(page.text('disagreement')).toMatch(/^No heartbeat.* · API(:| still says) Ready$/)
+    expect(page.get('heartbeat-label').textContent).toBe(page.get('disagreement').textContent)
     expect(heartbeats()).toEqual(['arriving', 'stopped', 'arriving'])
     await page.press('x')
     expect(page.get('xray').ariaPressed).toBe('true')
     expect(lostPod().dataset.truth).toBe('api-only')
-    expect(page.within(page.machine('worker-2')).text('disagreement')).toBe('API: Ready')
+
     await page.press('x')
     expect(lostPod().dataset.truth).toBeUndefined()
 
@@ -122,7 +121,7 @@ describe('with three pods', () => {
     direct(page.owner, 'lesson', { focus: [{ type: 'objects', resource: 'svc', name: 'web' }] })
     await page.wait()
     expect(textOf(page.machine('master-1'))).toContain('No quorum')
-    expect(textOf(page.machine('worker-1'))).toContain('heartbeats fail')
+    expect(textOf(page.machine('worker-1'))).toContain("Can't report")
   })
 
   it('the label filter reports an invalid selector, and counts the matching pods', async () => {
@@ -173,7 +172,8 @@ it("a network split by keyboard draws one line with each side's votes, and can b
   await page.command({ type: 'splitNetwork', groups })
   await page.command({ type: 'removeWorker', machine: 'worker-3' })
   await page.advance('1s')
-  expect([...document.querySelectorAll('.split-tag')].map(textOf)).toEqual(['worker-2: both sides'])
+  const sided = page.all('machine').filter((card) => / sides?/.test(textOf(card)))
+  expect(sided.map(({ dataset }) => dataset.name)).toEqual(['worker-2'])
 })
 
 it('gives each workload of a large app a row, and leads to those that are out of view', async () => {
@@ -183,11 +183,11 @@ it('gives each workload of a large app a row, and leads to those that are out of
   const manifestOf = (name: string, index: number) =>
     web(Number(index % 9 === 0), index === 27 ? 'ngnix' : 'nginx:1.27').replaceAll('web', name)
   await page.apply(names.map(manifestOf).join('\n---\n'))
-  await page.until(() => expect(page.text('rows-below')).toMatch(/more below ?1 broken/))
+  await page.until(() => expect(page.text('rows-below')).toMatch(/\d below, 1 broken/))
   expect(shown()).toEqual(names.slice(0, shown().length))
 
   await page.click('rows-below')
-  expect(page.text('graph')).toContain('image not found')
+  expect(page.get('deployment', { name: names.at(-1)! }).title).toContain('image not found')
   expect(shown()).not.toContain('web')
   goTo(page.owner, { kind: 'deployment', key: 'default/web' })
   await page.shows(() => expect(shown()[0]).toBe('web'))

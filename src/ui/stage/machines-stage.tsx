@@ -83,6 +83,8 @@ function Machines({ frameSize }: { readonly frameSize: FrameSize }) {
       height,
       scale,
       zoomMin: stage.layout.rows && scale,
+      laneY: stage.layout.laneY,
+      cards: [...stage.layout.machines.values(), ...stage.layout.trafficCards.values()],
       rects: () => stageRects(stage),
       rectOf: stageRectOf.bind(undefined, stage),
       ...(hasWires && wiringOf(session, stage).geometry),
@@ -147,11 +149,11 @@ function CardsAndWires() {
   const mounted = useMountedParts()
   const hasForwards = useLab((state) => !!state?.portForwards, [])
   const hasStreams = usePointedAt(({ streams }) => Object.values(streams).flat().length > 0)
-  const { width, height, tiers, rows } = useStageContext().layout
+  const { width, height, rows } = useStageContext().layout
   return (
-    <div className={rows ? 'rows contents' : 'contents'} data-slim={rows?.isSlim || undefined}>
+    <div className={rows ? 'rows contents' : 'contents'}>
       <div className="stage-extent" style={{ width, height }} />
-      {!tiers && <Planes />}
+      <Planes />
       <ClusterEdge />
       <Lanes />
       <HeartbeatLines />
@@ -172,8 +174,12 @@ function homeOf(stage: StageContextValue): string {
 }
 
 function spacingStyle({ density }: StageLayout): CSSProperties {
-  const { head, diskCable } = SPACING[density]
-  return { '--head': `${head}px`, '--disk-cable': `${diskCable}px` } as CSSProperties
+  const { head, componentRow, diskCable } = SPACING[density]
+  return {
+    '--head': `${head}px`,
+    '--component-row': `${componentRow}px`,
+    '--disk-cable': `${diskCable}px`,
+  } as CSSProperties
 }
 
 function useXrayKey(): void {

@@ -18,7 +18,7 @@ import { sessionFixture } from '../session/owners/session-fixture'
 import { MutableSource } from '../session/sources/mutable-source'
 import { workerBody } from './layout/cell-grid'
 import { workerSlots } from './layout/component-slots'
-import { layOutStage } from './layout/stage-layout'
+import { layOutTiles } from './layout/tiles-layout'
 import { stageViews } from './stage-model'
 
 const NOW = '2026-05-04T10:00:00Z'
@@ -106,10 +106,11 @@ describe('the control plane', () => {
     const model = views.model.get()
     expect(model).toMatchObject({ masters: [], workers: ['minikube', 'minikube-m02'] })
     const size = { width: 940, height: 600, masterLines: 0 }
-    const layout = layOutStage({ ...model, ...size, zones: new Map() })
+    const layout = layOutTiles({ ...model, ...size, zones: new Map() })
     const components = (id: string) => [...workerSlots(layout, id).keys()]
     expect(model.workers.map(components)).toEqual([['etcd'], []])
-    expect(workerBody(layout, 'minikube').y).toBeGreaterThan(workerBody(layout, 'minikube-m02').y)
+    const { y, height } = workerSlots(layout, 'minikube').get('etcd')!
+    expect(workerBody(layout, 'minikube').y).toBeGreaterThan(layout.workersTop + y + height)
   })
 })
 

@@ -31,6 +31,11 @@ export function machineRect({ model, layout }: Omit<StageContextValue, 'views'>,
   return layout.machines.get(id) ?? curtain ?? tierOf(layout, id)?.line
 }
 
+/** Returns where the wires from a load balancer or from You to the masters begin. */
+export function entranceRect({ model, layout }: Omit<StageContextValue, 'views'>, id: string) {
+  return (model.clients.includes(id) && layout.apiDoor) || layout.machines.get(id)
+}
+
 export function cellsOf({ views, model, layout }: StageContextValue): Cells {
   return views.cellAllocator.arrange(views.podIndex.get(), layout, model.masters)
 }

@@ -5,7 +5,7 @@ import { podSymptoms } from '../kinds/cluster/symptoms'
 import { lab, machine } from '../kinds/machine/lab-fixture'
 import type { ObjectTable } from '../session/objects/table'
 import { sessionFixture } from '../session/owners/session-fixture'
-import { layOutStage } from './layout/stage-layout'
+import { layOutTiles } from './layout/tiles-layout'
 import { stageViews } from './stage-model'
 import { stageRects } from './stage-rects'
 import { neighbor } from './surface/surface-geometry'
@@ -47,7 +47,7 @@ function pod(name: string, spec: object = {}, status: object = {}, metadata?: ob
   return object('Pod', name, fields, metadata)
 }
 
-describe('the workload row', () => {
+describe("the workloads' cards", () => {
   it('shows the old and the new ReplicaSet of a rollout, each with its ready pods', async () => {
     const { cluster, views } = await open()
     put(cluster.deployments, web)
@@ -72,9 +72,9 @@ describe('the workload row', () => {
     put(cluster.replicaSets, replicaSet(1, 3, 3))
     const places = () => {
       const input = { ...views.model.get(), ...views.needs.get(), zones: new Map(), width, height }
-      const { machines, chips, scale, density, traffic } = layOutStage(input)
+      const { machines, chips, scale, density, trafficTop } = layOutTiles(input)
       const deployments = [...chips].filter(([id]) => id.startsWith('deployment:'))
-      return { machines, scale, density, traffic, deployments }
+      return { machines, scale, density, trafficTop, deployments }
     }
     const before = places()
     expect(before.deployments).toHaveLength(3)
@@ -91,7 +91,7 @@ describe('the workload row', () => {
   it.each([3, 100])('keeps its layout while the last of %d pods becomes ready', async (count) => {
     const { cluster, views } = await open()
     put(cluster.deployments, web)
-    put(cluster.replicaSets, replicaSet(1, count, count - 1))
+    put(cluster.replicaSets, replicaSet(1, count, count - 1), replicaSet(2, 1, 0))
     const before = views.needs.get()
     put(cluster.replicaSets, replicaSet(1, count, count))
     expect(views.chains.get()[0]?.owned[0]?.text).toBe(`${count} of ${count} ready`)
@@ -146,7 +146,7 @@ it.each([640, 940, 1560])(
     put(cluster.replicaSets, replicaSet(1, 3, 3), replicaSet(2, 1, 0))
     put(cluster.pods, pod('pending'), pod('placed', { nodeName: 'worker-2' }))
     const model = views.model.get()
-    const layout = layOutStage({
+    const layout = layOutTiles({
       ...model,
       ...views.needs.get(),
       zones: new Map(),

@@ -1,8 +1,8 @@
 import type { Pod } from '../../api/generated/core-v1'
 import { type KubeObject, keyOf } from '../../api/object'
-import { ENDPOINTSLICES, NODES, PODS } from '../../api/resources'
+import { NODES, PODS } from '../../api/resources'
 import { entryPointPath } from '../../lab/entrances/entry-points'
-import type { MachineRole, MachineState } from '../../lab/state'
+import type { BalancerState, MachineRole, MachineState } from '../../lab/state'
 import { compareNaturally } from '../../std/natural-order'
 import type { Rect } from '../base/rect'
 import { undoHistoryStore } from '../commands/undo-history'
@@ -14,6 +14,7 @@ import { lazyStorage } from '../kinds/cluster/lazy-storage'
 import { reportedComponentsOn, viewsOf } from '../kinds/cluster/views'
 import { blindSpotOf } from '../kinds/cluster/visibility'
 import type { ComponentId } from '../kinds/machine/component-catalog'
+import { barriersOf, nodeMarks } from '../kinds/machine/node-marks'
 import { orphanNodesOf } from '../kinds/machine/orphan-nodes'
 import { byAge } from '../kinds/objects/by-age'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
@@ -28,11 +29,12 @@ import { type Subject, sameSubject } from '../session/subject'
 import { stageFocusOf, stageFramesOf } from './focus/stage-focus'
 import { workerOf } from './layout/disk-row'
 import type { TrafficInput } from './layout/service-row'
-import type { ChainOutline } from './layout/workload-row'
+import type { ChainOutline } from './layout/workload-cards'
 import { workerLoad } from './load/worker-load'
 import { headingRects } from './namespaces/heading-items'
 import { CellAllocator } from './pods/cell-allocator'
 import { type PodIndexSource, podIndexSource, type StagePod, WAITING } from './pods/pod-index'
+import { DNS_SERVICE, shownDns, zonesMatter } from './shown-when-needed'
 import { hasAddress } from './wires/route-stops'
 import { type Chain, chainTables, outlineOf, workloadChains } from './workloads/workload-chains'
 
@@ -41,7 +43,10 @@ import { type Chain, chainTables, outlineOf, workloadChains } from './workloads/
  * Changes only when one is added or removed.
  */
 export interface StageModel
-  extends Pick<TrafficInput, 'cloudBalancers' | 'hasVisitors' | 'areVisitorsOutside'> {
+  extends Pick<
+    TrafficInput,
+    'cloudBalancers' | 'hasVisitors' | 'areVisitorsOutside' | 'hasSlider'
+  > {
   readonly clients: readonly string[]
   readonly balancers: readonly string[]
   readonly masters: readonly string[]
@@ -56,7 +61,7 @@ export interface StageModel
   /** Those of `workers` that are simulated masters. Undefined if there are none. */
   readonly workerMasters?: readonly string[]
   readonly services: readonly string[]
-  /** The key of the cluster DNS Service, or '' if it or its endpoints aren't visible. */
+  /** The key of the cluster DNS Service, or '' while the stage has no reason to show it. */
   readonly dns: string
   /** The API paths of the Ingresses and Gateways. */
   readonly entryPoints: readonly string[]
@@ -78,7 +83,7 @@ interface LayoutNeeds {
   readonly chains: readonly ChainOutline[]
   readonly hasWaitingReason: boolean
   readonly hasWorkerNotes: boolean
-  readonly hasMeters: boolean
+  readonly hasWorkerFoot: boolean
   readonly isCrowded: boolean
   readonly hasDisks: boolean
   readonly diskColumns: number
@@ -93,10 +98,9 @@ export interface StageViews {
   readonly chains: Derived<readonly Chain[]>
   readonly disks: Derived<readonly Disk[]>
   readonly workers: Derived<ReadonlySet<string>>
-  /** True if any of the user's pods requests CPU or memory. */
-  readonly hasRequests: Derived<boolean>
-  /** True if `hasRequests` is, or if any worker is busy. */
+  /** True if any of the user's pods requests CPU or memory, or if any worker is busy. */
   readonly hasMeters: Derived<boolean>
+  readonly showsZones: Derived<boolean>
   /** The keys of the unscheduled pods, oldest first. */
   readonly waiting: Derived<readonly string[]>
   /** The namespaces that get a frame in the rows. */
@@ -110,9 +114,6 @@ export interface StageViews {
  */
 export const serviceRowSubject = (key: string): Subject =>
   key.startsWith('/') ? subjectOfPath(key) : { kind: 'service', key }
-
-/** The cluster DNS Service, whose IP is the name server in pods' `/etc/resolv.conf`. */
-const DNS_SERVICE = 'kube-system/kube-dns'
 
 /** The minimum number of pods that fit in one row on a master card. */
 const MASTER_ROW = 2
@@ -152,11 +153,7 @@ function openViews(session: Session, showSystem: boolean): StageViews {
       .map(keyOf)
       .filter((key) => key !== DNS_SERVICE),
   )
-  const dns = derive([cluster.services, cluster.access, focus], () => {
-    const service = cluster.services.get(DNS_SERVICE)
-    const isShown = service && isInFocus(focus.get(), service) !== false
-    return isShown && !blindSpotOf(session, ENDPOINTSLICES, 'kube-system') ? DNS_SERVICE : ''
-  })
+  const dns = shownDns(session, showSystem)
   const { ingresses, gateways } = cluster
   const entryPoints = derive<readonly string[]>([ingresses, gateways, focus], () =>
     [
@@ -207,21 +204,34 @@ function openViews(session: Session, showSystem: boolean): StageViews {
   const [hasRequests, hasLoad] = [ownRequests(session), workerLoad(session, machines)]
   const hasMeters = derive([hasRequests, hasLoad], () => hasRequests.get() || hasLoad.get())
   const hasWorkerFaults = workerFaults(session)
+  const hasLabels = derive([cluster.nodes], () =>
+    cluster.nodes.all().some((node) => nodeMarks(node)[0]),
+  )
   const { disks, workers, diskNeeds } = diskViews(session, machines, visible)
-  const sources = [lab, diskNeeds, podIndex, masterLines, outlines, hasMeters, hasWorkerFaults]
+  const sources = [
+    lab,
+    diskNeeds,
+    podIndex,
+    masterLines,
+    outlines,
+    hasMeters,
+    hasLabels,
+    hasWorkerFaults,
+  ]
   const needs = derive<LayoutNeeds>(sources, () => ({
     masterLines: masterLines.get(),
     chains: outlines.get(),
     hasWaitingReason: podIndex.get().locations.get(WAITING)?.pods.some(hasReason) ?? false,
     hasWorkerNotes: hasWorkerFaults.get(),
-    hasMeters: hasMeters.get(),
+    hasWorkerFoot: hasMeters.get() || hasLabels.get(),
     isCrowded: isCrowded(workers.get().size, podIndex.get().count),
     ...diskNeeds.get(),
     isSplit: lab.get()?.split !== undefined,
   }))
-  const views = { model, podIndex, needs, chains, disks, workers, hasRequests, hasMeters, waiting }
+  const views = { model, podIndex, needs, chains, disks, workers, hasMeters, waiting }
   return {
     ...views,
+    showsZones: zonesMatter(session),
     frames: stageFramesOf(session, showSystem),
     headingRects: (namespace, frame) => headingRects(cluster, namespace, frame),
     cellAllocator: new CellAllocator(),
@@ -243,7 +253,9 @@ function actedWorkload(session: Session, chains: Derived<readonly Chain[]>): Der
 /** A cloud load balancer gets a card if it leads to a visible Service, an Ingress or a Gateway. */
 function entryCards(session: Session, services: Derived<readonly string[]>) {
   const [visitors, { entryPoints }] = [visitorsOf(session), viewsOf(session)]
-  return derive([session.lab, services, entryPoints, visitors, visitorChoiceStore(session)], () => {
+  const { horizontalPodAutoscalers } = session.cluster
+  const sources = [session.lab, services, entryPoints, visitors, horizontalPodAutoscalers]
+  return derive([...sources, visitorChoiceStore(session)], () => {
     const shown = session.lab
       .get()
       ?.provider?.balancers.filter(
@@ -251,10 +263,24 @@ function entryCards(session: Session, services: Derived<readonly string[]>) {
           services.get().includes(balancer.service) ||
           [...entryPoints.get().values()].some(({ address }) => hasAddress(balancer, address)),
       )
-    const cloudBalancers = shown?.map(({ service }) => service)
     const visit = shownStream(session) ?? nextVisit(session)
+    const { address } =
+      [...entryPoints.get().values()].find(({ urls }) =>
+        urls.some((url) => visit?.url.includes(url.split('/')[0]!)),
+      ) ?? {}
+    const isVisited = (one: BalancerState) =>
+      Number(hasAddress(one, address) || !!visit?.url.includes(one.ip))
+    const cloudBalancers = shown
+      ?.toSorted((a, b) => isVisited(b) - isVisited(a))
+      .map(({ service }) => service)
+    const hasSlider = horizontalPodAutoscalers.all().length > 0
     const areVisitorsOutside = visit?.from === 'internet'
-    return { cloudBalancers, hasVisitors: visitors.get() !== undefined, areVisitorsOutside }
+    return {
+      cloudBalancers,
+      hasVisitors: visitors.get() !== undefined,
+      areVisitorsOutside,
+      hasSlider,
+    }
   })
 }
 
@@ -323,13 +349,16 @@ function isOwnPodWithRequests({ metadata, spec }: Pod): boolean {
   })
 }
 
-/** Derives whether any worker is off, has a network fault or isn't Ready. */
+/** Derives whether any worker is off, has a network fault, isn't Ready or keeps pods away. */
 function workerFaults(session: Session): Derived<boolean> {
   const { lab, cluster } = session
   const { nodeReady } = viewsOf(session)
   const hasFault = ({ id, role, runsWorkloads, power, links }: MachineState) =>
     (role === 'worker' || runsWorkloads === true) &&
-    ((power !== 'on' && power !== 'unknown') || links.length > 0 || nodeReady.get()[id] !== 'True')
+    ((power !== 'on' && power !== 'unknown') ||
+      links.length > 0 ||
+      nodeReady.get()[id] !== 'True' ||
+      barriersOf(cluster.nodes.get(id)).length > 0)
   return derive([lab, cluster.nodes], () => lab.get()?.machines.some(hasFault) ?? false)
 }
 

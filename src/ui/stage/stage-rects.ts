@@ -8,15 +8,15 @@ import type { Disk } from '../kinds/storage/disks'
 import type { Subject } from '../session/subject'
 import { ADD_WORKER, powerButtonId } from '../session/view/bubble-state'
 import { placedDisksOf } from './disks/placed-disks'
-import { addWorkerRect } from './layout/add-worker'
 import { masterSlots, powerRect, workerSlots } from './layout/component-slots'
 import { balancerKey } from './layout/service-row'
-import { MORE_BUTTON } from './layout/workload-row'
+import { MORE_BUTTON } from './layout/workload-cards'
 import { overviewGrids } from './overview/overview-scene'
 import { objectsWithoutRow, rowRects } from './rows/row-chips'
 import { cellsOf, machineRect, type StageContextValue } from './stage-context'
 import { serviceRowSubject } from './stage-model'
 import { subjectId } from './surface/surface-geometry'
+import { chainRects } from './workloads/card-form'
 
 /**
  * The size of the corner of a machine's card that holds its name. Arrow key navigation measures
@@ -49,6 +49,15 @@ function componentRects(stage: StageContextValue, id: string): ReadonlyMap<Compo
   return rects
 }
 
+/** Returns the rectangles of the workloads' cards outside the rows, and of the items on them. */
+function cardRects({ views, layout }: StageContextValue): ReadonlyMap<string, Rect> {
+  const rects = views.chains.get().flatMap((chain) => {
+    const card = layout.chips.get(subjectId(chain.root.subject))
+    return card ? chainRects(chain, card.rect, layout.magnification) : []
+  })
+  return new Map(rects)
+}
+
 /**
  * Returns the rectangles of all focusable items in the machines arrangement, keyed by subject id.
  */
@@ -79,12 +88,11 @@ export function stageRects(stage: StageContextValue): ReadonlyMap<string, Rect> 
     const rect = layout.trafficCards.get(key)
     if (rect) rects.set(`button:${key}`, rect)
   }
-  for (const [id, { rect }] of layout.chips) rects.set(id, rect)
+  for (const [id, rect] of cardRects(stage)) rects.set(id, rect)
   for (const [id, { rect }] of placedDisksOf(stage)) rects.set(id, rect)
   if (layout.moreChips && (!layout.rows || objectsWithoutRow(stage)[0]))
     rects.set(`button:${MORE_BUTTON}`, layout.moreChips)
-  const addWorker = addWorkerRect(layout, model.workers)
-  if (addWorker) rects.set(`button:${ADD_WORKER}`, addWorker)
+  if (layout.addWorker) rects.set(`button:${ADD_WORKER}`, layout.addWorker)
   return rects
 }
 
@@ -114,7 +122,7 @@ export function stageRectOf(stage: StageContextValue, subject: Subject): Rect | 
     case 'object':
       return (
         layout.services.get(subject.key) ??
-        layout.chips.get(subjectId(subject))?.rect ??
+        cardRects(stage).get(subjectId(subject)) ??
         diskRectOf(stage, subject.key) ??
         rowRects(stage).get(subjectId(subject))
       )

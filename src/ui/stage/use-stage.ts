@@ -11,7 +11,7 @@ import { storyStore } from '../session/teaching/story-state'
 import { curtainStore } from '../session/view/curtain-state'
 import { directionStore } from '../session/view/direction-state'
 import { viewStore } from '../session/view/view-settings'
-import { chooseLayout, mayReduce, type Scene, wantsRows } from './choose-layout'
+import { chooseLayout, mayFold, type Scene, wantsRows } from './choose-layout'
 import type { FocusRequest } from './focus/focus-input'
 import { faultsOf } from './focus/machine-faults'
 import { stageFocusOf } from './focus/stage-focus'
@@ -37,7 +37,7 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
   const split = useSplit()
   const isLargeApp = useValue(isLargeAppOf(session))
   const hasFrames = useValue(views.frames).length > 0
-  const request = useFocusRequest(views, mayReduce({ ...all, width, height }))
+  const request = useFocusRequest(views, mayFold({ width }))
   const hasStory = storyStore.use((state) => !!state.ownsMoment)
   const isOpen = curtainStore.use((state) => state.isOpen)
   const scene = useMemo((): Scene => {
@@ -80,28 +80,21 @@ export function useStage({ width, height, typeScale }: FrameSize): StageContextV
   return useMemo(() => {
     const rowOf = (pod: Pod) => rowIdOf(pod, session.cluster.jobs)
     const layout = chooseLayout(scene, rows && { rows, first, rowOf })
-    return {
-      views,
-      model: placedModel(all, layout),
-      layout: {
-        ...layout,
-        workerMasters: all.workerMasters,
-        faults: scene.request?.faults,
-        canAddWorker: scene.canAddWorker && all.workers.every((id) => layout.machines.has(id)),
-      },
-    }
+    return { views, model: placedModel(all, layout), layout }
   }, [session, views, all, scene, rows, first])
 }
 
 /** Undefined for a real cluster, and for a stage that has no focus and nothing to fold. */
 function useFocusRequest(
   { podIndex, workers }: StageViews,
-  mayFold: boolean,
+  foldsMasters: boolean,
 ): FocusRequest | undefined {
   const session = useSession()
   const opened = directionStore.use(({ shown }) => shown.open?.kind)
   const isNeeded =
-    directionStore.use(({ shown }) => shown.focus.length > 0) || opened !== undefined || mayFold
+    directionStore.use(({ shown }) => shown.focus.length > 0) ||
+    opened !== undefined ||
+    foldsMasters
   return useDerived(() => {
     const [focus, faults] = [stageFocusOf(session), faultsOf(session)]
     return derive(isNeeded ? [focus, faults, podIndex, workers] : [], () => {

@@ -20,7 +20,7 @@ it('shows how traffic adds pods until the latency falls, and when they are remov
   await page.fill(page.role('textbox', 'Maximum replicas'), '4')
   await page.click(page.within('action-dialog').role('button', 'Autoscale web'))
   await page.advance('2m')
-  expect(textOf(autoscaler())).toMatch(/cpu [01]%, target 50%/)
+  expect(textOf(autoscaler())).toMatch(/cpu [01]%(, target| \/) 50%/)
 
   await page.click(autoscaler())
   await page.click('autoscaler-traffic')
@@ -32,13 +32,12 @@ it('shows how traffic adds pods until the latency falls, and when they are remov
   expect(readyReplicas()).toBe(4)
   expect(latency()).toBeLessThan(millis(500))
   expect(page.pods()[0]!.title).toMatch(/CPU: \d+m used, 200m requested/)
-  // A narrow card has one figure: what is used if that is high, and otherwise what is requested.
-  expect(document.querySelectorAll('[data-meter$=" cpu"]')).toHaveLength(3)
+  expect(document.querySelectorAll('[data-meter="used cpu"]')).toHaveLength(3)
 
   await page.click(autoscaler())
   await page.click(page.within('inspector').get('traffic-stop'))
   await page.advance('1m')
-  expect(textOf(autoscaler())).toMatch(/scales down to \d+ in 4:\d\d/)
+  expect(textOf(autoscaler())).toMatch(/down to \d+ in 4:\d\d/)
   await page.advance('4m')
   expect(readyReplicas()).toBe(4)
   await page.advance('1m')

@@ -10,8 +10,9 @@ import { podView } from '../../kinds/pod/state'
 import { volumeWaitsOf } from '../../kinds/storage/disks'
 import { CountdownText } from '../../marks/countdown'
 import { Explanation } from '../../marks/explanation'
+import { cubeOf, podToneClass } from '../../marks/looks'
 import { useMachine } from '../../marks/machine-hooks'
-import { PodIcon, podToneClass } from '../../marks/pod-icon'
+import { Cube } from '../../marks/pod-cube'
 import { useSession } from '../../session/owners/contexts'
 import { useValue } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
@@ -71,7 +72,7 @@ export function PodOverview({ subject, pod, isDeleted, inspection }: Props) {
         subject={subject}
         word={
           <>
-            <PodIcon view={view} /> {view.word}
+            <Cube look={cubeOf(view)} size={15} /> {view.word}
           </>
         }
       >

@@ -7,15 +7,10 @@ import { machinesByName } from './lookup'
 
 export interface LeaderMark {
   readonly type: 'held' | 'expiring' | 'waiting' | 'new' | 'former'
-  readonly text: string
-  /** Replaces `text` on a narrow card. Undefined if the mark is left out there. */
-  readonly brief?: string
+  /** The time until an expiring Lease runs out, such as `8 s`. Undefined if no process waits for it. */
+  readonly left?: string
   /** Undefined if the component's status already describes the mark. */
   readonly sentence?: string
-  /** The remaining part of an expiring Lease. */
-  readonly leftPercent?: number
-  /** The machine of a new leader's predecessor. */
-  readonly from?: string
 }
 
 const NEW_MICROS = 60 * SECOND
@@ -37,22 +32,16 @@ export function leaderMark(
   const expiry = lab.deadlines?.find((one) => one.type === 'leaseExpiry' && one.lease === component)
   if (expiry?.machine === machine) {
     const left = Math.max(0, expiry.at - lab.time)
-    const brief = left > 0 ? countdownText(left) : '0 s'
-    const leftPercent = Math.round((100 * left) / (expiry.at - expiry.since))
     const sentence = 'No other process may take the Lease before it expires.'
-    return { type: 'expiring', text: `Lease ${brief}`, brief, sentence, leftPercent }
+    return { type: 'expiring', left: left > 0 ? countdownText(left) : '0 s', sentence }
   }
-  if (expiry && state !== 'down')
-    return { type: 'waiting', text: 'waiting', sentence: 'It waits for the Lease.' }
+  if (expiry && state !== 'down') return { type: 'waiting', sentence: 'It waits for the Lease.' }
   const { from, to } =
     lab.handovers?.find((one) => one.component === component && isCurrent(one, lab)) ?? {}
-  if (to?.machine === machine) {
-    const text = component === 'etcd' ? 'new leader' : 'Lease · new'
-    return { type: 'new', text, brief: 'new', sentence: `It took over from ${from}.`, from }
-  }
+  if (to?.machine === machine) return { type: 'new', sentence: `It took over from ${from}.` }
   if (from === machine && (to || state === 'down'))
-    return { type: 'former', text: 'was leader', brief: 'led', sentence: 'It was the leader.' }
+    return { type: 'former', sentence: 'It was the leader.' }
   if (!active) return undefined
   const isRenewed = lab.isInferred || (state !== 'down' && !lapsed)
-  return isRenewed ? { type: 'held', text: 'Lease' } : { type: 'expiring', text: 'stale Lease' }
+  return { type: isRenewed ? 'held' : 'expiring' }
 }

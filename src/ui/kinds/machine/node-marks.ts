@@ -14,7 +14,7 @@ export interface Barrier {
   readonly type: BarrierType
   /** `Cordoned`, or `Taint gpu=true:NoSchedule`. */
   readonly name: string
-  /** The forms of its sign, the longest first. */
+  /** The forms of its status line, the longest first. */
   readonly texts: readonly string[]
 }
 
@@ -29,14 +29,14 @@ export function barriersOf(node: Node | undefined): readonly Barrier[] {
     .filter(({ key }) => !key.includes('kubernetes.io/'))
     .map(({ key, value, effect }): Barrier => {
       const taint = `${pair(key, value)}:${effect}`
-      const texts = [`taint ${taint}`, `${key}:${effect}`, effect]
+      const texts = [taint, `${key}:${effect}`, effect]
       return { type: effect as BarrierType, name: `Taint ${taint}`, texts }
     })
   if (unschedulable)
     barriers.push({
       type: 'cordoned',
       name: 'Cordoned',
-      texts: ['cordoned: no new pods', 'cordoned'],
+      texts: ['Gets no new pods', 'No new pods'],
     })
   return barriers.sort((a, b) => BARRIER_TYPES.indexOf(a.type) - BARRIER_TYPES.indexOf(b.type))
 }

@@ -53,11 +53,6 @@ export function hasCrashed({ status }: Pod): boolean {
   )
 }
 
-export function isContainerRunning({ status }: Pod, name: string): boolean {
-  const all = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])]
-  return all.some((container) => container.name === name && container.state?.running !== undefined)
-}
-
 /** Whether the latest end of one of a pod's containers was for lack of memory. */
 export const wasOomKilled = ({ status }: Pod): boolean =>
   [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])].some(

@@ -149,3 +149,7 @@ function noEndpointReason(
   if (endpoints.every((endpoint) => endpoint.terminating)) return `${count}, all terminating`
   return `${count}, none ready`
 }
+
+/** Whether a Service's load balancer opens its own connections to the nodes, as one with a host name does. */
+export const isBalancerProxy = ({ status }: Service): boolean =>
+  status?.loadBalancer?.ingress?.some(({ ip, ipMode }) => !ip || ipMode === 'Proxy') ?? false

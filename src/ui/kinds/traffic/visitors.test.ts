@@ -11,8 +11,11 @@ it("offers a page's links to its own site only", () => {
 
 it.each([
   [{ 200: 999 }, 0, 'All succeed'],
-  [{ 200: 999 }, 1, '99% succeed'],
-  [{ 404: 999 }, 0, '0% succeed'],
+  [{ 200: 999 }, 1, '1 in 1000 fails'],
+  [{ 200: 999 }, 480, '1 in 3 fails'],
+  [{ 200: 999 }, 1900, '2 in 3 fail'],
+  [{ 200: 999 }, 9000, 'Most fail'],
+  [{ 404: 999 }, 0, 'All fail'],
 ])('summarizes the responses %j and %i failures as "%s"', (statuses, failed, share) => {
   const ended = { answered: 999, failed, statuses }
   expect(visitSummary({ ended, recent: { ...ended, pods: {} } }).share).toBe(share)

@@ -115,6 +115,13 @@ interface VisitSummary {
   readonly detail: string
 }
 
+/** Rounds the share of the visits that fail to a simple fraction, which changes less often than a percentage. */
+function failureShare(share: number): string {
+  if (share === 1) return 'All fail'
+  if (share > 0.8) return 'Most fail'
+  return share > 0.58 ? '2 in 3 fail' : `1 in ${Math.round(1 / share)} fails`
+}
+
 /** Summarizes a stream's last seconds. A 404 is a response, but not a success for a visitor. */
 export function visitSummary(
   { ended, recent, waiting }: Pick<TrafficState, 'ended' | 'recent' | 'waiting'>,
@@ -132,7 +139,7 @@ export function visitSummary(
   if (answered + failed === 0) return { state: 'waiting', share: 'Waiting…', detail: '' }
   const rejections = Object.entries(statuses).filter(([status]) => status.startsWith('4'))
   const succeeded = rejections.reduce((rest, [, count]) => rest - count, answered)
-  const share = `${Math.floor((100 * succeeded) / (answered + failed))}% succeed`
+  const share = failureShare(1 - succeeded / (answered + failed))
   if (failed > 0)
     return { state: 'failing', share, detail: `${failed} failed in ${recentSeconds} s` }
   if (rejections[0]) return { state: 'rejected', share, detail: `Status ${rejections[0][0]}` }

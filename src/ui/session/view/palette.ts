@@ -5,6 +5,10 @@ import { type Theme, useTheme } from './theme'
  * values.
  */
 const TOKENS = {
+  page: '--page',
+  cluster: '--cluster',
+  plane: '--plane',
+  dead: '--dead',
   stage: '--stage',
   surface: '--surface',
   raised: '--raised',

@@ -107,7 +107,7 @@ export function appFlow(
   const contentOf = (id: string) => {
     const card = map.objects.get(id)
     const sign = signs.find(({ from }) => from === id)
-    if (id === VISITORS) return <VisitorsCard />
+    if (id === VISITORS) return <VisitorsCard hasSlider />
     if (!card)
       return (
         <GroupCard

@@ -57,7 +57,7 @@ export function AppWire({ data }: EdgeProps<WireEdge>) {
   const marks = (
     <>
       {edge?.call?.isOptional && <Ring points={wire.points} />}
-      {wire.crowded && carriesRequests(link) && <Arrowhead points={wire.points} />}
+      {carriesRequests(link) && <Arrowhead points={wire.points} />}
     </>
   )
   return (

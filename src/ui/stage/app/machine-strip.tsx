@@ -1,7 +1,6 @@
 import '../cards/machine.css'
 import { useState } from 'react'
 import type { MachineState } from '../../../lab/state'
-import { PowerBadge, ReadyBadge } from '../../marks/machine-badges'
 import { useMachine } from '../../marks/machine-hooks'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { useLab } from '../../session/sources/hooks'
@@ -9,7 +8,7 @@ import { useMastersHidden } from '../../session/view/curtain-state'
 import { chooseView, directionStore } from '../../session/view/direction-state'
 import { useListed } from '../../session/view/pointed-at'
 import { select, uiStore } from '../../session/view/ui-state'
-import { BarrierSigns } from '../cards/barrier'
+import { nodeState, physicalState } from '../cards/machine-words'
 import { PowerButton } from '../cards/power-button'
 
 const PER_ROLE_MAX = 8
@@ -70,8 +69,8 @@ function StripMachine({ id, isSelected, onPoint }: Props) {
   const facts = useMachine(id)
   const listed = useListed({ kind: 'machine', key: id })
   if (!facts) return null
-  const { machine, node, view } = facts
-  const isUp = view.physical === 'on' || view.physical === 'unknown'
+  const { machine, view } = facts
+  const state = physicalState(view) ?? nodeState(view)
   return (
     <li
       data-testid="strip-machine"
@@ -90,12 +89,7 @@ function StripMachine({ id, isSelected, onPoint }: Props) {
         onClick={() => select(page, { kind: 'machine', key: id })}
       >
         {view.label}
-        {isUp ? (
-          node && view.ready !== 'True' && <ReadyBadge view={view} />
-        ) : (
-          <PowerBadge view={view} />
-        )}
-        <BarrierSigns barriers={view.barriers} width={0} />
+        {state && <span className={`chip tone-${state.tone}`}>{state.texts[0]}</span>}
       </button>
       <PowerButton machine={machine} isInStrip />
     </li>

@@ -26,7 +26,7 @@ it("frames the user's namespaces, with kubectl's place, the quota and a call's n
   await run('kubectl -n prod run db --image=nginx --port=80 --expose; sleep 15')
   expect(frames()).toEqual(['default', 'prod', 'dev'])
   expect(heading('default')).toBe('Namespace default kubectl looks here')
-  expect(page.text('quota')).toBe('Quota pods 1 of 1, full')
+  expect(page.text('quota')).toBe('Quota: pods 1 of 1, full')
   expect(page.text('app-card', { object: 'Pod/db' })).not.toContain('prod')
   expect(page.has('app-card', { object: 'Namespace/prod' })).toBe(false)
   await page.click(page.get('quota'))

@@ -6,20 +6,16 @@ import { statusWithoutRelated, summaryOf } from '../../kinds/built-in-kinds'
 import { podMatcher } from '../../kinds/cluster/matcher'
 import { useBlindSpot } from '../../kinds/cluster/visibility'
 import { objectAttribute } from '../../kinds/graph/graph'
-import { usePodQueue } from '../../kinds/load/bottlenecks'
 import { imagesOf } from '../../kinds/pod/names'
 import { revisionOf } from '../../kinds/workloads/revisions'
 import { SOCKETS_MAX } from '../../kinds/workloads/sockets'
 import { KindIcon } from '../../marks/kind-icon'
-import { podToneClass } from '../../marks/pod-icon'
 import { toneTextClass } from '../../marks/tone-icon'
 import { useSession } from '../../session/owners/contexts'
 import { filterStore } from '../../session/view/filter-state'
 import { applyFailureStore } from '../../session/work/apply-failure'
 import { useShownPod } from '../pods/pod-hooks'
-import { podAttributes, podTitle } from '../pods/pod-label'
 import { PodRow } from '../pods/pod-row'
-import { PodStatusIcon } from '../pods/pod-status-icon'
 import { usePodRate } from '../requests/pod-rate'
 import { StageItem } from '../stage-item'
 import { positionOf } from '../surface/placement'
@@ -28,7 +24,7 @@ import { Stepper, useCounts } from '../workloads/stepper'
 import type { ObjectCard } from './app-map'
 import { CardTitle, roomFor, TITLE_FONT_SIZE, useLiveObject } from './card-parts'
 import type { Size } from './layout/map'
-import { layOutRows, NAMED_WIDTH_MIN, type RowItem } from './layout/pod-rows'
+import { layOutRows, type RowItem } from './layout/pod-rows'
 import { useWorkload } from './use-workload'
 import { StandInMark, WorkloadFrame } from './workload-frame'
 
@@ -148,7 +144,6 @@ interface PodProps {
 export const AppPod = memo(function AppPod({ podKey, width }: PodProps) {
   const found = useShownPod(podKey)
   const rate = usePodRate(podKey)
-  const queue = usePodQueue(podKey)
   const filter = filterStore.use()
   if (!found) return null
   const { pod, view } = found
@@ -156,18 +151,7 @@ export const AppPod = memo(function AppPod({ podKey, width }: PodProps) {
     width >= NODE_AND_RATE_WIDTH ? [rate, pod.spec?.nodeName].filter(Boolean).join(' · ') : rate
   return (
     <div className={podMatcher(filter)(pod, view) ? 'size-full' : 'size-full opacity-25'}>
-      {width >= NAMED_WIDTH_MIN ? (
-        <PodRow podKey={podKey} width={width} note={note} />
-      ) : (
-        <StageItem
-          subject={{ kind: 'pod', key: podKey }}
-          {...podAttributes(found, undefined, queue)}
-          title={podTitle(found)}
-          className={`pod-cell pod-row app-tile ${podToneClass(view.state)}`}
-        >
-          <PodStatusIcon entry={found} size={14} mayWarn />
-        </StageItem>
-      )}
+      <PodRow podKey={podKey} width={width} note={note} />
     </div>
   )
 })

@@ -41,11 +41,7 @@ export function WorkloadFrame({ node, label, trouble, hasPodItem, className, chi
           {children}
         </StageGroup>
       )}
-      {trouble && !queue ? (
-        <TroubleBadge trouble={trouble} />
-      ) : (
-        <WorkloadMark id={node.id} hasText />
-      )}
+      {trouble && !queue ? <TroubleBadge trouble={trouble} /> : <WorkloadMark id={node.id} />}
     </>
   )
 }

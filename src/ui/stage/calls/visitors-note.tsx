@@ -1,3 +1,4 @@
+import { Info } from 'lucide-react'
 import { useState } from 'react'
 import { formatCount } from '../../base/words'
 import { canEditCalls, openAddCall } from '../../commands/workloads/call-actions'
@@ -14,12 +15,14 @@ interface Props {
   /** How many of the stream's visits have succeeded so far. */
   readonly answered: number
   readonly allSucceed: boolean
+  /** False while the card is closed, and has only an icon for the note. */
+  readonly isOpen: boolean
   /** The keys of the Services that are down. Undefined if there is none, or the page hides it. */
   readonly down: readonly string[] | undefined
 }
 
 /** The Visitors card's note on what visits don't show: Services that are down, or else gray calls. */
-export default function VisitorsNote({ stream, answered, allSucceed, down }: Props) {
+export default function VisitorsNote({ stream, answered, allSucceed, down, isOpen }: Props) {
   // The card mounts a new note for each outage. Only later visits show that the front page works.
   const [answeredBefore] = useState(answered)
   const session = useSession()
@@ -41,6 +44,7 @@ export default function VisitorsNote({ stream, answered, allSucceed, down }: Pro
     }))
   }, [session, stream, down])
   if (down) {
+    if (!isOpen) return null
     const works = allSucceed && answered > answeredBefore
     return (
       <span className="visitors-note" data-down title={down.join(', ')}>
@@ -57,7 +61,10 @@ export default function VisitorsNote({ stream, answered, allSucceed, down }: Pro
   const title = `These hosts get no requests, and fail no visit: ${[...new Set(hosts)].join(', ')}`
   return (
     <span className="visitors-note" title={title} aria-description={title}>
-      {formatCount(hosts.length, 'call')} not simulated
+      {!isOpen && <Info size={14} aria-hidden />}
+      <span className={isOpen ? undefined : 'sr-only'}>
+        {formatCount(hosts.length, 'call')} not simulated
+      </span>
     </span>
   )
 }

@@ -5,22 +5,20 @@ import { DiskCards } from '../disks/disk-cards'
 import { FoldedTiers } from '../focus/folded-tiers'
 import { RowCards } from '../rows/row-cards'
 import { useStageContext } from '../stage-context'
-import { WorkloadChips } from '../workloads/workload-chips'
+import { WorkloadCards } from '../workloads/workload-cards'
 import { AddWorkerButton } from './add-worker-button'
 import { Card } from './card'
 import { ControlPlaneCard } from './control-plane-card'
 import { CurtainCard } from './curtain-card'
 import { DnsCard } from './dns-card'
-import { BalancerCard, ClientCard, YouTag } from './entrance-cards'
+import { BalancerCard, ClientCard } from './entrance-cards'
 import { EntryPointCard } from './entry-point-card'
-import { EtcdCard } from './etcd-card'
 import { FoldedMasters } from './folded-masters'
-import { MasterCard } from './master-card'
+import { MachineCard } from './machine-card'
 import type { MountedParts } from './mounted-parts'
 import { ProviderCard } from './provider-card'
 import { ServiceCard } from './service-card'
 import { WaitingCard } from './waiting-card'
-import { WorkerCard } from './worker-card'
 
 /**
  * Renders the mounted cards (everything on the stage except pods and wires) at their layout
@@ -40,7 +38,7 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
   return (
     <>
       {cardsOf(model.clients, ClientCard)}
-      <Card rect={layout.controlPlane} isMagnified>
+      <Card rect={layout.components && layout.apiDoor} isMagnified>
         <ControlPlaneCard />
       </Card>
       {cardsOf(model.balancers, BalancerCard)}
@@ -51,9 +49,9 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
         {spec.hosted ? <CurtainCard /> : <FoldedMasters />}
       </Card>
       <FoldedTiers />
-      {cardsOf(model.masters.filter(isMounted), MasterCard)}
-      {cardsOf(model.etcd.filter(isMounted), EtcdCard)}
-      {!layout.rows && <WorkloadChips />}
+      {cardsOf(model.masters.filter(isMounted), MachineCard)}
+      {cardsOf(model.etcd.filter(isMounted), MachineCard)}
+      {!layout.rows && <WorkloadCards />}
       {layout.waiting.height > 0 && (
         <Card rect={layout.waiting} isMagnified>
           <WaitingCard />
@@ -61,13 +59,10 @@ export function Cards({ mounted }: { readonly mounted: MountedParts }) {
       )}
       {model.workers.filter(isMounted).map((id) => (
         <Card key={id} rect={machines.get(id)}>
-          <WorkerCard id={id} detail={mounted.get(id)!} />
+          <MachineCard id={id} isAmongWorkers detail={mounted.get(id)!} />
         </Card>
       ))}
       {layout.rows && <RowCards />}
-      <Card rect={layout.youTag}>
-        <YouTag />
-      </Card>
       <AddWorkerButton />
       <DiskCards mounted={mounted} />
       {[...services.keys()].filter(isMounted).map((key) => (

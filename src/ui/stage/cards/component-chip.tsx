@@ -1,15 +1,5 @@
-import {
-  Circle,
-  CircleDashed,
-  CircleHelp,
-  Crown,
-  KeyRound,
-  Pause,
-  TriangleAlert,
-  X,
-} from 'lucide-react'
+import { Crown, KeyRound, TriangleAlert } from 'lucide-react'
 import { useSyncExternalStore } from 'react'
-import type { Rect } from '../../base/rect'
 import {
   type ComponentId,
   componentCatalog,
@@ -22,27 +12,23 @@ import { leaderMark } from '../../kinds/machine/leader-mark'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { useLab } from '../../session/sources/hooks'
 import { hidesExplanations, spoilersOf, spoilersStore } from '../../session/teaching/spoilers'
-import { tagPosition, tierOf, WORDED_WIDTH } from '../layout/component-slots'
+import { tierOf } from '../layout/component-slots'
+import { SPACING } from '../layout/sizes'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
-import { positionOf } from '../surface/placement'
-import { LeaderTag } from './leader-tag'
 
 interface Props {
   readonly machine: string
   readonly id: ComponentId
   readonly status: ComponentStatus
-  /** The chip's place on its card. Undefined if the chip is part of the card's line of text. */
-  readonly rect?: Rect
   /** Whether this is an etcd member that acts as the leader. */
   readonly hasCrown?: boolean
 }
 
 const STATE_WORDS = { running: 'Running', starting: 'Not ready', down: 'Down', unknown: 'Unknown' }
-const STATE_ICONS = { running: Circle, starting: CircleDashed, down: X, unknown: CircleHelp }
 
 /** A component on a machine's card. Its title gives its state. */
-export function ComponentChip({ machine, id, status, rect, hasCrown }: Props) {
+export function ComponentChip({ machine, id, status, hasCrown }: Props) {
   const { label } = componentCatalog[id]
   const { state, active = false, standby, deposed, lapsed } = status
   const isHidden = spoilersStore.use(hidesExplanations)
@@ -56,18 +42,19 @@ export function ComponentChip({ machine, id, status, rect, hasCrown }: Props) {
     [machine, id, status, isMarked],
   )
   const sentence = [stateSentence, mark?.sentence, notice].filter(Boolean).join(' ')
-  const roleIcon = hasCrown ? Crown : active ? KeyRound : standby && Pause
-  const Icon = (state === 'running' && roleIcon) || STATE_ICONS[state]
-  const { layout } = useStageContext()
-  const hasWord = !!tierOf(layout, machine)?.named.length
-  const hasTwoLines = hasWord && !!rect && rect.width < WORDED_WIDTH
+  // The crown or the key of a former leader is crossed out.
+  const isCrossed = mark?.type === 'expiring' || mark?.type === 'former' || deposed || lapsed
+  const isLeader = hasCrown || active || isCrossed
+  const RoleIcon = id === 'etcd' ? Crown : KeyRound
+  const tier = tierOf(useStageContext().layout, machine)
+  const hasWord = !!tier?.named[0]
+  const hasTwoLines = hasWord && tier.pitch > SPACING.roomy.componentRow
   return (
     <StageItem
       subject={componentSubject(machine, id)}
       className="component"
-      style={rect && positionOf(rect)}
       aria-description={sentence}
-      title={sentence}
+      title={`${label}: ${sentence}`}
       data-testid="component"
       data-two-lines={hasTwoLines || undefined}
       data-name={id}
@@ -78,18 +65,16 @@ export function ComponentChip({ machine, id, status, rect, hasCrown }: Props) {
       data-standby={standby || undefined}
       data-deposed={deposed || lapsed}
     >
-      <Icon aria-hidden strokeWidth={3} className="component-state" />
+      <i className="component-dot" />
       <span className="component-name">{label}</span>
       <span className="sr-only"> on {machine}</span>
-      {isMarked && !(hasWord && mark?.type === 'held') && (
-        <LeaderTag
-          id={id}
-          mark={mark}
-          place={tagPosition(layout, { machine, component: id }, rect)}
-        />
-      )}
       {hasWord && <StateWord machine={machine} id={id} status={status} isBrief={hasTwoLines} />}
-      {notice && <TriangleAlert aria-hidden className="component-notice" />}
+      {notice && <TriangleAlert size={12} aria-hidden className="component-notice" />}
+      {isLeader && (
+        <span className="component-role" data-crossed={isCrossed || undefined}>
+          <RoleIcon size={12} strokeWidth={2.25} aria-hidden />
+        </span>
+      )}
     </StageItem>
   )
 }

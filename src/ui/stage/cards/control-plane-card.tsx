@@ -2,6 +2,7 @@ import './machine.css'
 import { ServerCog } from 'lucide-react'
 import { memo } from 'react'
 import { NODES, PODS } from '../../../api/resources'
+import { shorten } from '../../base/text-width'
 import { formatCount } from '../../base/words'
 import { useBlindSpot } from '../../kinds/cluster/visibility'
 import { shortMachineName } from '../../kinds/machine/names'
@@ -20,9 +21,13 @@ export function useControlPlaneText(): string {
   return `runs on ${where}.${hasApiServer ? '' : ' Its components have no static pods.'}`
 }
 
+/** The width of the card's icon and padding. */
+const TEXT_SPACING = 44
+
 /** The card for a real cluster's control plane. What is between it and the client is unknown. */
 export const ControlPlaneCard = memo(function ControlPlaneCard() {
   const text = useControlPlaneText()
+  const { apiDoor, magnification } = useStageContext().layout
   return (
     <div
       className="entrance"
@@ -31,8 +36,8 @@ export const ControlPlaneCard = memo(function ControlPlaneCard() {
       title={`The control plane ${text}`}
     >
       <ServerCog size={15} aria-hidden className="text-accent" />
-      <span className="client-name truncate text-muted">
-        <b className="font-semibold text-ink">Control plane</b> {text}
+      <span className="client-name text-xs text-muted">
+        {shorten(`The control plane ${text}`, apiDoor!.width / magnification - TEXT_SPACING)}
       </span>
     </div>
   )

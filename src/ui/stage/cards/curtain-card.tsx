@@ -23,13 +23,15 @@ export const CurtainCard = memo(function CurtainCard() {
       data-open={isOpen}
     >
       <CloudCog size={15} aria-hidden className="text-accent" />
-      <span className="font-semibold">Control plane</span>
-      <span className="truncate text-xs text-muted">
-        {managed === 'plain' ? 'run by' : 'run and repaired by'} {managerName(managed)}
+      <span className="fitting flex-1 [--line-height:18px]">
+        <b className="font-semibold">Masters</b>{' '}
+        <span className="text-xs text-muted">
+          {managed === 'plain' ? 'run by' : 'run and repaired by'} {managerName(managed)}
+        </span>
       </span>
       <StageButton
         id="curtain"
-        className="btn ml-auto h-5 px-2 text-xs"
+        className="btn btn-quiet h-5 px-1 text-xs"
         data-noun="control plane"
         onClick={toggle}
       >

@@ -1,27 +1,28 @@
 import './machine.css'
-import { MonitorSmartphone, SquareTerminal } from 'lucide-react'
+import { Laptop, SquareTerminal } from 'lucide-react'
 import { memo } from 'react'
 import { healthText } from '../../kinds/machine/api-targets'
-import { PowerBadge } from '../../marks/machine-badges'
 import { useApiTargets, useMachine } from '../../marks/machine-hooks'
 import { spoilersStore } from '../../session/teaching/spoilers'
-import { CLIENT_WIDTH } from '../layout/top-row'
-import { useStageContext } from '../stage-context'
+import { useSideText } from '../split/use-split'
 import { StageGroup } from '../stage-item'
+import { physicalState } from './machine-words'
 import { PowerButton } from './power-button'
 
 /** The card of the client, which represents the user's kubectl or this page. */
 export const ClientCard = memo(function ClientCard({ id }: { readonly id: string }) {
-  const { machines, magnification } = useStageContext().layout
-  const isWide = (machines.get(id)?.width ?? 0) >= CLIENT_WIDTH * magnification
+  const side = useSideText(id)
   return (
     <div
-      className="entrance justify-center"
+      className="entrance justify-center px-2"
       data-testid="you"
       title="Your computer, with this page or kubectl"
     >
-      <MonitorSmartphone size={15} aria-hidden className="text-muted" />
-      <span className="client-name">{isWide ? 'You, kubectl' : 'You'}</span>
+      <Laptop size={15} aria-hidden />
+      <span className="fitting [--line-height:18px]">
+        <b className="client-name font-semibold">You</b>{' '}
+        <span className="client-name text-muted">{side ?? 'kubectl'}</span>
+      </span>
     </div>
   )
 })
@@ -29,14 +30,14 @@ export const ClientCard = memo(function ClientCard({ id }: { readonly id: string
 /** Stands for the user on the machine that the terminal runs on. */
 export function YouTag() {
   return (
-    <div
-      className="entrance you-tag justify-center"
+    <b
+      className="node-mark flex items-center gap-1 text-xs"
       data-testid="you"
       title="Your terminal runs on this machine"
     >
-      <SquareTerminal size={13} aria-hidden className="text-muted" />
-      <span className="client-name">You</span>
-    </div>
+      <SquareTerminal size={13} aria-hidden />
+      You
+    </b>
   )
 }
 
@@ -44,11 +45,14 @@ export function YouTag() {
 export const BalancerCard = memo(function BalancerCard({ id }: { readonly id: string }) {
   const facts = useMachine(id)
   const targets = useApiTargets()
+  const side = useSideText(id)
   const isQuestionOpen = spoilersStore.use((state) => state.isQuestionOpen)
   if (!facts) return null
   const { machine, view } = facts
   const health = targets && !isQuestionOpen && healthText(targets)
   const isDegraded = targets?.some(({ isHealthy }) => !isHealthy)
+  const state = physicalState(view)
+  const note = state?.texts[0] ?? side ?? (isDegraded && health)
   return (
     <StageGroup
       subject={{ kind: 'machine', key: id }}
@@ -59,14 +63,14 @@ export const BalancerCard = memo(function BalancerCard({ id }: { readonly id: st
       data-power={machine.power}
       data-physical={view.physical}
       data-ready=""
-      className="entrance"
+      className="entrance api-door"
+      title={health || undefined}
     >
-      <div className="machine-head fitting">
-        <b className="machine-name">API load balancer</b>
-        <PowerBadge view={view} />
-        {health && (
-          <span className={`text-xs ${isDegraded ? 'font-semibold text-amber' : 'text-muted'}`}>
-            {health}
+      <div className="fitting">
+        <span>API load balancer</span>{' '}
+        {note && (
+          <span className="machine-state" data-tone={state?.tone ?? 'amber'}>
+            {note}
           </span>
         )}
       </div>

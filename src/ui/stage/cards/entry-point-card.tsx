@@ -1,5 +1,4 @@
 import './service.css'
-import { CircleX } from 'lucide-react'
 import { memo } from 'react'
 import { splitKey } from '../../../api/object'
 import { entryOf, objectId } from '../../../lab/diagnosis/diagnosis'
@@ -15,7 +14,7 @@ import { useDerived, useValue } from '../../session/sources/hooks'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { useZoomLevel } from '../surface/zoom-level'
-import { CAPTION_HEIGHT_MIN, fitsLine, ICON_WIDTH, PADDING } from './service-words'
+import { PillWords } from './pill-words'
 
 /** The card of an Ingress or Gateway. Shows its first host, or why its requests fail. */
 export const EntryPointCard = memo(function EntryPointCard({ path }: { readonly path: string }) {
@@ -32,16 +31,10 @@ export const EntryPointCard = memo(function EntryPointCard({ path }: { readonly 
   if (!entryPoint) return null
   const { kind, namespace, name, address, backends } = entryPoint
   const host = hostOf(entryPoint)
-  const { width = 0, height = 0 } = layout.services.get(path) ?? {}
-  const hasCaption = layout.rows && height >= CAPTION_HEIGHT_MIN
-  const room = width / layout.magnification - PADDING - ICON_WIDTH
-  // A host of its own says more than the name, so the name yields to it, then the kind, and then the icon.
+  // A host of its own says more than the name.
   const isOwnHost =
     host !== address &&
     [...entryPoints.values()].every((one) => one === entryPoint || hostOf(one) !== host)
-  const needsRoom =
-    !!address && !problem && isOwnHost && !fitsLine(room, `${kind} ${prefix}${name}`, host)
-  const isHostOnly = needsRoom && !isDetailed && !fitsLine(room, '', host)
   const backendNames =
     backends.map(({ service }) => splitKey(service).name).join(', ') || 'no Service'
   const note = problem ? `, ${problem}` : ''
@@ -55,13 +48,8 @@ export const EntryPointCard = memo(function EntryPointCard({ path }: { readonly 
       data-object={`${kind}/${name}`}
       data-name={name}
       data-state={address ? 'open' : 'closed'}
-      className="service-pill entry-point-pill"
+      className="service-pill"
     >
-      {problem ? (
-        <CircleX size={15} aria-hidden className="text-red" />
-      ) : (
-        !isHostOnly && <KindIcon kind={kind} />
-      )}
       {isDetailed ? (
         <div className="service-detail">
           <div className="truncate">
@@ -71,31 +59,16 @@ export const EntryPointCard = memo(function EntryPointCard({ path }: { readonly 
             {address || 'no address'} → {backendNames}
           </div>
         </div>
-      ) : needsRoom ? (
-        <span
-          className="pill-words"
-          title={host}
-          data-caption={hasCaption ? `${kind} ${name}` : undefined}
-        >
-          <span className={!hasCaption && fitsLine(room, kind, host) ? undefined : 'sr-only'}>
-            {kind}{' '}
-          </span>
-          <span className="sr-only">{name} </span>
-          <span className={`flex-1 ${isHostOnly ? 'text-[11px]' : 'pill-note'}`}>{host}</span>
-        </span>
       ) : (
-        <span className="pill-words">
-          <span>
-            {kind} <b>{prefix + name}</b>
-          </span>{' '}
-          {problem ? (
-            <span className="pill-note pill-problem">{problem}</span>
-          ) : (
-            <span className={`pill-note ${address ? 'text-muted' : 'text-amber'}`}>
-              {address ? host : 'no address'}
-            </span>
-          )}
-        </span>
+        <PillWords
+          cardKey={path}
+          icon={<KindIcon kind={kind} />}
+          kind={kind}
+          name={isOwnHost && !layout.tiers ? host : prefix + name}
+          notes={layout.tiers && address ? [host] : []}
+          states={problem ? [problem] : address ? [] : ['no address']}
+          tone={problem ? 'red' : address ? undefined : 'amber'}
+        />
       )}
     </StageItem>
   )

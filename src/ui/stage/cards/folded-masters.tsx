@@ -1,6 +1,7 @@
 // On a phone, or above rows on a low stage, healthy masters share one card until the user opens it.
 import './machine.css'
-import { ChevronDown, ChevronUp, Circle, Crown } from 'lucide-react'
+import './components.css'
+import { ChevronDown, ChevronUp, Crown } from 'lucide-react'
 import { quorumOf } from '../../../lab/quorum'
 import { componentCatalog } from '../../kinds/machine/component-catalog'
 import { componentNames } from '../../kinds/machine/components'
@@ -36,7 +37,7 @@ export function FoldedMasters() {
         <b className="mr-auto font-semibold">{hiddenMasters.length} masters, healthy</b>
         {(layout.curtain?.width ?? 0) >= WITH_LEADER_WIDTH && (
           <>
-            <Crown size={13} role="img" aria-label="etcd leader" className="text-amber" />
+            <Crown size={13} role="img" aria-label="etcd leader" className="text-(--gold)" />
             <span className="text-xs text-muted">{leader} leads etcd</span>
           </>
         )}
@@ -47,11 +48,11 @@ export function FoldedMasters() {
           <span
             key={name}
             translate="no"
-            className="component grow"
+            className="component"
             data-noun={componentCatalog[name].label}
             data-state="running"
           >
-            <Circle aria-hidden className="component-state" />
+            <i className="component-dot" />
             {componentCatalog[name].label}
           </span>
         ))}

@@ -20,14 +20,14 @@ export function OrphanNodeCard({ id }: { readonly id: string }) {
       data-physical="none"
       className="machine-card"
     >
-      <div className="machine-alerts fitting">
-        <span className="chip tone-red">No machine</span>
-      </div>
-      <div className="machine-head fitting text-muted">
-        <b className="machine-name">
-          <bdi>{shortMachineName(id)}</bdi>
-        </b>
-        <span className="text-xs">API says {status}</span>
+      <div className="machine-head">
+        <div className="fitting">
+          <b className="machine-name">{shortMachineName(id)}</b>{' '}
+          <span className="machine-state" data-tone="red">
+            No machine
+          </span>{' '}
+          <span className="machine-note">API says {status}</span>
+        </div>
       </div>
     </StageGroup>
   )

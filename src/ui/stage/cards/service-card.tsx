@@ -10,48 +10,30 @@ import { objectMatcher } from '../../kinds/cluster/matcher'
 import { viewsOf } from '../../kinds/cluster/views'
 import { useBlindSpot } from '../../kinds/cluster/visibility'
 import { useNamespacePrefix } from '../../kinds/objects/name-index'
-import {
-  endpointsText,
-  portsText,
-  type ServiceEndpoint,
-  UNKNOWN_ENDPOINTS,
-} from '../../kinds/service/endpoints'
+import type { ServiceEndpoint } from '../../kinds/service/endpoints'
+import { endpointsText, portsText, UNKNOWN_ENDPOINTS } from '../../kinds/service/endpoints'
 import { servicesDownOf } from '../../kinds/traffic/visitors'
 import { useHue } from '../../kinds/workloads/hues'
 import { KindIcon } from '../../marks/kind-icon'
 import { useSession } from '../../session/owners/contexts'
-import { deriveAsIs } from '../../session/sources/derive'
+import { derive, deriveAsIs } from '../../session/sources/derive'
 import { useDerived, useObject, useValue } from '../../session/sources/hooks'
 import { filterStore } from '../../session/view/filter-state'
+import { useShowsRatesOnHover } from '../requests/pod-rate'
 import { useStageContext } from '../stage-context'
 import { StageItem } from '../stage-item'
 import { useZoomLevel } from '../surface/zoom-level'
-import {
-  CAPTION_HEIGHT_MIN,
-  fitServiceWords,
-  ICON_WIDTH,
-  PADDING,
-  serviceTypeOf,
-} from './service-words'
+import { PillWords } from './pill-words'
 
-/** A narrower card shares its line in a row, and omits the workload's name from its own. */
-const SHARED_WIDTH = 104
-/** In a row, a narrower card has no icon, and only its count of ready endpoints. */
-const ROOMY_WIDTH = 160
 const NO_ENDPOINTS: readonly ServiceEndpoint[] = []
 
-/**
- * The card of a Service. Shows its name, type, ports and ready endpoints, and at the detail zoom level
- * also its selector.
- */
+/** The card of a Service: its name and its ready endpoints, and at the detail zoom level also its selector. */
 export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id: string }) {
   const session = useSession()
-  const { cluster } = session
   const views = viewsOf(session)
   const { layout } = useStageContext()
-  const rect = layout.services.get(key)
-  const detailed = useZoomLevel() === 'detail'
-  const service = useObject(cluster.services, key)
+  const isDetailed = useZoomLevel() === 'detail'
+  const service = useObject(session.cluster.services, key)
   const endpoints = useDerived(
     () => deriveAsIs([views.endpoints], () => views.endpoints.get().get(key) ?? NO_ENDPOINTS),
     [views, key],
@@ -63,31 +45,26 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
   const label = useNamespacePrefix(layout.rows ? undefined : namespace, name) + name
   const blindSpot = useBlindSpot(ENDPOINTSLICES, namespace)
   const hue = useHue('services', key)
-  const problem = useProblem(service, layout.rows && endpoints)
+  const problem = useProblem(service, endpoints)
   const isDown = useValue(servicesDownOf(session))?.includes(key)
+  const pointing = useShowsRatesOnHover()
   if (!service) return layout.rows ? <div className="service-pill row-outline" /> : null
-  const row = layout.rows?.all.find(({ cards }) => cards.includes(key))
-  const isRoomy = row?.name === name && (rect?.width ?? 0) >= ROOMY_WIDTH
+
   const text = blindSpot ? UNKNOWN_ENDPOINTS : endpointsText(endpoints)
   const ready = endpoints.filter((endpoint) => endpoint.ready).length
-  const showsOnlyProblem = problem && !isRoomy && ready === 0 && row?.name === name
-  const ports = portsText(service)
-  const hasIcon = !row || isRoomy
-  const room = (rect?.width ?? 0) / layout.magnification - PADDING - (hasIcon ? ICON_WIDTH : 0)
-  const showsAddress = layout.tiers && service.spec?.type === 'LoadBalancer'
-  const address = showsAddress ? (balancerAddresses(service)[0] ?? '<pending>') : ports
-  const type = serviceTypeOf(service)
-  const isCalm = !problem && !isDown && text === `${ready} ready`
-  // In its workload's row, a Service needs no name, so its type can stand for the word Service.
-  const isNameless = row?.kind && row.name === name
-  const words = { name: isNameless ? '' : label, type, address, state: problem ?? text, isCalm }
-  const hasCaption = row && (rect?.height ?? 0) >= CAPTION_HEIGHT_MIN
-  const { hasKind, hasType } = fitServiceWords(words, hasCaption ? 0 : room)
-  const typeNote = hasType && <span className="pill-note text-muted"> {type}</span>
+  const counts = blindSpot ? [text, 'unknown'] : [text, ready > 0 ? `${ready} ready` : 'no pod']
+  const states = problem ?? (isDown && ready > 0 ? ['down'] : counts)
+  const [type, ports] = [serviceTypeOf(service), portsText(service)]
+  // A lesson about a Service needs its type, and the address that a load balancer gets.
+  const address = type === 'LoadBalancer' ? (balancerAddresses(service)[0] ?? '<pending>') : ports
+  const description = [`Service ${label}`, type, ports, text, problem?.[0]]
+    .filter(Boolean)
+    .join(', ')
   return (
     <StageItem
       subject={{ kind: 'service', key }}
-      aria-description={`Service ${label}, ${type}, ${ports}, ${text}`}
+      {...pointing}
+      aria-description={description}
       data-testid="service"
       data-object={`Service/${name}`}
       data-hue={hue}
@@ -98,75 +75,51 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
       data-down={isDown || undefined}
       data-dim={!matchesFilter || undefined}
       className="service-pill"
-      title={`${namespace}/${name} ${service.spec?.clusterIP ?? ''}`}
+      title={`${description}\n${key} ${service.spec?.clusterIP ?? ''}`}
     >
-      {hasIcon && <KindIcon kind="Service" />}
-      {detailed ? (
+      {isDetailed ? (
         <ServiceDetail service={service} name={label} text={text} />
-      ) : row ? (
-        <span className="pill-words" data-caption={hasCaption ? type : undefined}>
-          <span className={showsOnlyProblem ? 'sr-only' : 'mr-auto'}>
-            {isNameless ? (
-              <>
-                {hasType ? type : 'Service'}
-                <span className="sr-only"> {name}</span>
-              </>
-            ) : (
-              <b>
-                {row.kind && (rect?.width ?? 0) < SHARED_WIDTH
-                  ? name.replace(`${row.name}-`, '…')
-                  : name}
-              </b>
-            )}
-            {!isNameless && typeNote}
-          </span>{' '}
-          <span className={problem || isDown ? 'pill-problem' : 'text-muted'}>
-            {problem ??
-              (isDown && ready > 0 ? 'down' : isRoomy || blindSpot ? text : `${ready} ready`)}
-          </span>
-        </span>
       ) : (
-        <span className="pill-words">
-          <span className="pill-words">
-            <span>
-              {hasKind && 'Service '}
-              <b>{label}</b>
-              {typeNote}
-            </span>{' '}
-            <span className="pill-note font-mono text-muted">{address}</span>
-          </span>{' '}
-          {problem ? (
-            <span className="pill-note pill-problem">{problem}</span>
-          ) : (
-            <span className="pill-note text-muted">{text}</span>
-          )}
-        </span>
+        <PillWords
+          cardKey={key}
+          icon={<KindIcon kind="Service" />}
+          kind={layout.rows ? undefined : 'Service'}
+          name={label}
+          notes={layout.tiers ? [type, address] : []}
+          states={states}
+          tone={problem || isDown ? 'red' : undefined}
+        />
       )}
     </StageItem>
   )
 })
 
-const selectorTextOf = (service: Service) => selectorTerms(service).join(', ')
+const serviceTypeOf = ({ spec }: Service): string =>
+  spec?.clusterIP === 'None' ? 'Headless' : (spec?.type ?? 'ClusterIP')
 
-/** A few words on why a Service is stuck, or how many of `endpoints` are dead. Undefined if neither. */
-function useProblem(service?: Service, endpoints?: readonly ServiceEndpoint[]): string | undefined {
+/** The forms of why a Service is stuck, or of how many of `endpoints` are dead. Undefined if neither. */
+function useProblem(service: Service | undefined, endpoints: readonly ServiceEndpoint[]) {
   const diagnosis = diagnosisOf(useSession())
   return useDerived(
     () =>
-      deriveAsIs([diagnosis], () => {
+      derive<readonly string[] | undefined>([diagnosis], () => {
         const entry = service && entryFor(diagnosis.get(), service)
         const cause = entry?.cause
-        if (cause?.type === 'noMatch') return `no pod has ${cause.selector}`
+        if (cause?.type === 'noMatch')
+          return [`no pod has ${cause.selector}`, 'selects no pod', 'no pod']
         const machines = cause?.type === 'deadEndpoint' ? (cause.all ?? [cause.machine]) : []
-        const dead = endpoints?.filter(({ ready, node = '' }) => ready && machines.includes(node))
-        return dead?.[0] ? `${dead.length} lost` : entry?.via ? undefined : stuckText(entry)
+        const ready = endpoints.filter((endpoint) => endpoint.ready)
+        const dead = ready.filter(({ node = '' }) => machines.includes(node)).length
+        if (dead > 0) return [`${ready.length} ready, ${dead} lost`, `${dead} lost`]
+        const stuck = entry?.via ? undefined : stuckText(entry)
+        return stuck ? [stuck] : undefined
       }),
     [diagnosis, service, endpoints],
   )
 }
 
 function ServiceDetail({ service, name, text }: { service: Service; name: string; text: string }) {
-  const selectorText = selectorTextOf(service)
+  const selectorText = selectorTerms(service).join(', ')
   const { clusterIP, type } = service.spec ?? {}
   return (
     <div className="service-detail">

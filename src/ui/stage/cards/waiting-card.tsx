@@ -1,8 +1,8 @@
 import './waiting.css'
-import { Hourglass } from 'lucide-react'
-import { type CSSProperties, memo } from 'react'
+import type { CSSProperties } from 'react'
+import { memo } from 'react'
 import { keyOf } from '../../../api/object'
-import { widthOf } from '../../base/text-width'
+import type { Rect } from '../../base/rect'
 import { waitingReasons } from '../../kinds/pod/waiting'
 import { Explanation } from '../../marks/explanation'
 import { useSession } from '../../session/owners/contexts'
@@ -10,81 +10,55 @@ import { derive } from '../../session/sources/derive'
 import { useDerived, useValue } from '../../session/sources/hooks'
 import { uiStore } from '../../session/view/ui-state'
 import { useEmptyText } from '../empty-text'
-import { waitingLabelWidth } from '../layout/cell-grid'
-import type { StageLayout } from '../layout/stage-layout'
+import { isWaitingLine } from '../layout/cell-grid'
 import { WAITING } from '../pods/pod-index'
 import { useCells, useStageContext } from '../stage-context'
 
-/**
- * The waiting area, which holds unscheduled pods. Shows why one of them is pending, and whether
- * others are pending for different reasons. It is invisible while no pod is pending.
- */
+/** These must match waiting.css. */
+const LINE_HEIGHT = 15
+const GAP = 4
+/** A narrower reason would have a word or two in each line. */
+const REASON_WIDTH_MIN = 90
+
+/** The room of the pods that have no node. It says why one of them is pending, or that there are no pods. */
 export const WaitingCard = memo(function WaitingCard() {
   const { views, layout } = useStageContext()
-  const waiting = useValue(views.waiting)
+  const { waiting, magnification: m } = layout
+  const { length } = useValue(views.waiting)
   const emptyText = useEmptyText()
-  const cells = useCells().locations.get(WAITING)?.cells
-  const end = Math.max(0, ...(cells ?? []).map(({ rect }) => rect.x + rect.width + CELL_SPACE))
-  const start = (end - layout.waiting.x) / layout.magnification
-  const hasPending = waiting.length > 0
-  const room = layout.waiting.width / layout.magnification - start
-  const showsReason = layout.hasWaitingReason || room >= REASON_WIDTH_MIN
-  const status = waitingLabelWidth(layout) === 0 && (
-    <span className="waiting-label" style={{ left: start }} aria-hidden>
-      Pending
-    </span>
-  )
+  const rects =
+    useCells()
+      .locations.get(WAITING)
+      ?.cells.map(({ rect }) => rect) ?? []
+  const after = (end: (rect: Rect) => number) =>
+    Math.max(0, ...rects.map((rect) => end(rect) / m + GAP))
+  const left = isWaitingLine(layout) ? after(({ x, width }) => x + width - waiting.x) : 0
+  const top = isWaitingLine(layout) ? 0 : after(({ y, height }) => y + height - waiting.y)
+  const lines = Math.floor((waiting.height / m - top) / LINE_HEIGHT)
+  const hasRoom = lines > 0 && waiting.width / m - left >= REASON_WIDTH_MIN
   return (
     <div
       className="waiting"
       data-testid="waiting"
-      data-count={waiting.length}
-      data-state={hasPending ? 'waiting' : 'empty'}
-      style={hasPending && !showsReason ? { maxWidth: start } : undefined}
+      data-count={length}
+      data-state={length > 0 ? 'waiting' : 'empty'}
+      data-line={isWaitingLine(layout) || undefined}
+      style={{ paddingLeft: left, paddingTop: top, '--lines': lines } as CSSProperties}
     >
-      {hasPending ? (
-        <span className={waitingLabelWidth(layout) > 0 ? 'waiting-label' : 'sr-only'}>
-          <Hourglass size={14} aria-hidden />
-          {waiting.length} Pending
-        </span>
-      ) : (
-        emptyText && (
-          <span className="waiting-label bg-stage" style={emptyTextStyle(layout, emptyText)}>
-            {emptyText}
-          </span>
-        )
-      )}
-      {hasPending && showsReason && (
-        <Explanation fallback={status}>
-          <Reason start={start} />
+      {length > 0 && <span className="sr-only">{length} Pending</span>}
+      {length === 0 && <p className="waiting-text">{emptyText}</p>}
+      {length > 0 && hasRoom && (
+        <Explanation>
+          <Reason />
         </Explanation>
       )}
     </div>
   )
 })
 
-const EMPTY_TEXT_SIZE = 12.5
-
-/** Places the text between the first two heartbeat lines, if it fits there. */
-function emptyTextStyle(
-  { workerGrid, waiting }: StageLayout,
-  text: string,
-): CSSProperties | undefined {
-  const [first = 0, second = 0] = workerGrid.lefts
-  const pitch = second - first
-  const fits = widthOf(text, 400) * EMPTY_TEXT_SIZE + 2 * CELL_SPACE <= pitch
-  if (!fits || workerGrid.bottoms.length > 1) return undefined
-  return { left: first + pitch / 2 + CELL_SPACE / 4 - waiting.x }
-}
-
-const LINE_HEIGHT = 17
-const CELL_SPACE = 8
-const REASON_WIDTH_MIN = 300
-
-function Reason({ start }: { readonly start: number }) {
+function Reason() {
   const { cluster } = useSession()
-  const { views, layout } = useStageContext()
-  const lines = Math.floor((layout.waiting.height / layout.magnification - 4) / LINE_HEIGHT)
+  const { views } = useStageContext()
   const selected = uiStore.use((state) =>
     state.selection?.kind === 'pod' ? state.selection.key : undefined,
   )
@@ -98,12 +72,7 @@ function Reason({ start }: { readonly start: number }) {
     [cluster, views, selected],
   )
   return (
-    <p
-      className="waiting-reason"
-      style={{ left: start + 2, '--lines': lines } as CSSProperties}
-      title={full}
-      data-testid="waiting-reason"
-    >
+    <p className="waiting-text text-amber" title={full} data-testid="waiting-reason">
       {text}
     </p>
   )

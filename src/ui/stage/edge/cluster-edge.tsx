@@ -5,16 +5,11 @@ import { stoppedAddressOf } from '../../kinds/traffic/stopped-address'
 import { useSession } from '../../session/owners/contexts'
 import { useLab, useValue } from '../../session/sources/hooks'
 import { Card } from '../cards/card'
-import { PHONE_WIDTH } from '../layout/sizes'
 import { useStageContext } from '../stage-context'
-import { Door } from './door'
 
 const StopMark = lazyComponent(() => import('./stop-mark'))
 
-/** The room that the edge's name takes above its left end. */
-const NAME = { right: 66, height: 13 }
-
-/** The line around the cluster. A load balancer or a real control plane is the API's door by itself. */
+/** The API's door, unless a load balancer or a real control plane is that door, and a request that stopped. */
 export function ClusterEdge() {
   const { model, layout } = useStageContext()
   const stopped = useValue(stoppedAddressOf(useSession()))
@@ -25,24 +20,19 @@ export function ClusterEdge() {
   )
   if (!layout.edge) return null
   const you = layout.machines.get(model.clients[0] ?? '')
-  const isDirect = !model.balancers[0] && !layout.controlPlane
-  const isNameInside = layout.width < PHONE_WIDTH && !layout.tiers
-  const hasName = isNameInside || (layout.edge.y >= NAME.height && (!you || you.x >= NAME.right))
+  const isDirect = !model.balancers[0] && !layout.components
   return (
     <>
-      <Card rect={layout.edge}>
-        <div className="cluster-edge" data-testid="cluster-edge">
-          {hasName && (
-            <b data-noun="cluster" data-inside={isNameInside || undefined}>
-              Cluster
-            </b>
-          )}
-        </div>
-      </Card>
-      {you && isDirect && (
-        <Door card={you} title="kubectl enters the cluster at the API server's address">
-          API address
-        </Door>
+      {isDirect && (
+        <Card rect={layout.apiDoor} isMagnified>
+          <p
+            className="door"
+            data-testid="door"
+            title="kubectl enters the cluster at the API server's address"
+          >
+            API address
+          </p>
+        </Card>
       )}
       <Suspense>{you && stopped && !isVisit && <StopMark you={you} address={stopped} />}</Suspense>
     </>

@@ -3,6 +3,7 @@
 import type { Service } from '../../../api/generated/core-v1'
 import { balancerAddresses } from '../../../lab/entrances/addresses'
 import type { EntryPoint } from '../../../lab/entrances/entry-points'
+import { isBalancerProxy } from '../../kinds/service/traffic-model'
 
 export interface DoorTables {
   readonly services: readonly Service[]
@@ -19,14 +20,21 @@ export function doorNameOf(url: string, { services, entryPoints }: DoorTables): 
   )
   const address = entryPoint?.address || host
   if (services.some((one) => balancerAddresses(one).includes(address))) return 'load balancer'
-  if (services.some(({ spec }) => spec?.externalIPs?.includes(address))) return 'external IP'
+  if (services.some(({ spec }) => spec?.externalIPs?.includes(address)))
+    return entryPoint ? `${entryPoint.kind} address` : 'external IP'
   const ports = services.flatMap(({ spec }) => spec?.ports ?? [])
   if (ports.some(({ nodePort }) => nodePort === Number(port))) return `node port ${port}`
   return entryPoint?.address ? `host port ${port}` : undefined
 }
 
-/** Returns the door of a cloud's load balancer, which is outside, and forwards to the nodes. */
+/**
+ * Returns the door of a cloud's load balancer, which is outside. A proxy connects to a node port.
+ * Any other passes the packets on, and they keep the Service's port.
+ */
 export function balancerDoorName(service: Service | undefined): string {
-  const [first, second] = service?.spec?.ports?.flatMap(({ nodePort }) => nodePort ?? []) ?? []
+  const ports = service?.spec?.ports ?? []
+  if (service && !isBalancerProxy(service))
+    return ports[1] ? 'Service ports' : `port ${ports[0]?.port}`
+  const [first, second] = ports.flatMap(({ nodePort }) => nodePort ?? [])
   return second ? 'node ports' : `node port ${first ?? ''}`.trim()
 }

@@ -16,7 +16,7 @@ it('draws only the door in use, and marks a request that stops at the edge', asy
     typed(`kubectl create service nodeport ${name} --tcp=80 --node-port=${port}`)
   await page.command(expose('web-a', 30080), expose('web-b', 30081))
   await page.until(() => expect(page.all('door')).toHaveLength(1))
-  expect(page.text('door')).toBe('node port 30080 of any worker')
+  expect(page.text('door')).toBe('node port 30080 on any worker')
   expect(page.all('wire', { kind: 'entry' })).toHaveLength(1)
 
   const address = page.session.cluster.services.get('default/web')!.spec!.clusterIP!

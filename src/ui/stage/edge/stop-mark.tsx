@@ -1,13 +1,11 @@
-import { centre, type Rect } from '../../base/rect'
+import type { Rect } from '../../base/rect'
+import { firstFitting } from '../../base/text-width'
 import { roundedPath } from '../layout/polyline'
-import { estimateWidth } from '../layout/sizes'
 import { useStageContext } from '../stage-context'
 import { CutMark } from '../wires/entrance-wire'
 
-/** The distances from You to the mark, from the mark to its text, and from the wire up to that text. */
-const [WIRE_LENGTH, TEXT_GAP, TEXT_RISE] = [16, 8, 3]
-/** The mark stands on the edge from outside, clear of the control plane's label. */
-const ABOVE_EDGE = 6
+/** The distances from the edge to the mark, and from the mark to its text. */
+const [ABOVE_EDGE, TEXT_GAP] = [4, 12]
 
 /** Draws a request from You to an address that works only inside the cluster. It ends at the edge. */
 export default function StopMark({
@@ -17,17 +15,17 @@ export default function StopMark({
   readonly you: Rect
   readonly address: string
 }) {
-  const { edge, width, height } = useStageContext().layout
-  const start = { x: you.x, y: centre(you).y }
-  const end = { x: Math.max(edge!.x + TEXT_GAP, you.x - WIRE_LENGTH), y: edge!.y - ABOVE_EDGE }
-  const room = end.x - TEXT_GAP
-  const text = [`no route to ${address}`, address].find((one) => estimateWidth(one) <= room)
+  const { edge, apiDoor, width, height } = useStageContext().layout
+  const start = { x: you.x + TEXT_GAP, y: you.y + you.height }
+  const end = { ...start, y: edge!.y + ABOVE_EDGE }
+  const room = (apiDoor?.x ?? width) - end.x - TEXT_GAP
+  const text = firstFitting([`no route to ${address}`, 'no route'], room)
   return (
     <svg className="wires fault-wires" width={width} height={height} data-testid="edge-stop">
       <title>{`The request to ${address} stopped at the cluster's edge`}</title>
-      <path className="wire wire-cut" d={roundedPath([start, { ...start, x: end.x }, end])} />
+      <path className="wire wire-cut" d={roundedPath([start, end])} />
       <CutMark {...end} />
-      <text className="edge-stop-text" x={room} y={start.y - TEXT_RISE}>
+      <text className="edge-stop-text" x={end.x + TEXT_GAP} y={end.y + ABOVE_EDGE}>
         {text}
       </text>
     </svg>

@@ -1,12 +1,15 @@
+import { fitText } from '../../base/text-width'
 import { useSession } from '../../session/owners/contexts'
 import { useAll, useValue } from '../../session/sources/hooks'
-import { isOutside } from '../layout/edge'
+import { Card } from '../cards/card'
+import { doorRect, isOutside } from '../layout/edge'
 import { balancerKey, VISITORS } from '../layout/service-row'
 import { useStageContext } from '../stage-context'
 import type { TrafficWire } from '../wires/wire-list'
-import { Door } from './door'
 import { balancerDoorName } from './door-names'
 import { doorsInUseOf } from './doors-in-use'
+
+const TEXT_MARGIN = 6
 
 /** Draws a door for each card outside the edge that has a wire to the inside. */
 export default function TrafficDoors({ wires }: { readonly wires: readonly TrafficWire[] }) {
@@ -16,21 +19,28 @@ export default function TrafficDoors({ wires }: { readonly wires: readonly Traff
   const { services } = session.cluster
   useAll(services)
   const outside = [...layout.trafficCards].filter(([, rect]) => isOutside(layout, rect))
-  const isInside = (stop: string) => !outside.some(([key]) => key === stop)
+  // In the rows, a load balancer lies on the edge, and is the door by itself.
+  const isInside = (stop: string) =>
+    !stop.startsWith(balancerKey('')) && !outside.some(([key]) => key === stop)
   return outside.map(([key, card]) => {
     const entering = wires.filter(({ edge }) => edge.from === key && isInside(edge.to))
     const all =
       key === VISITORS ? names : [balancerDoorName(services.get(key.slice(balancerKey('').length)))]
     if (!entering[0] || !all[0]) return null
-    const where = entering.some(({ isAtAnyWorker }) => isAtAnyWorker) ? ' of any worker' : ''
+    const where = entering.some(({ isAtAnyWorker }) => isAtAnyWorker) ? ' on any worker' : ''
+    const forms = all[1] ? [`${all[0]} +${all.length - 1}`] : [all[0] + where, all[0]]
+    const rect = doorRect(layout, card, forms[0]!)
+    const text = fitText(forms, rect.width / layout.magnification - TEXT_MARGIN)
     return (
-      <Door
-        key={key}
-        card={card}
-        title={`Requests enter the cluster at: ${all.join(', ')}${where}`}
-      >
-        {all[1] ? `${all[0]} +${all.length - 1}` : all[0] + where}
-      </Door>
+      <Card key={key} rect={doorRect(layout, card, text)} isMagnified>
+        <p
+          className="door"
+          data-testid="door"
+          title={`Requests enter the cluster at: ${all.join(', ')}${where}`}
+        >
+          {text}
+        </p>
+      </Card>
     )
   })
 }

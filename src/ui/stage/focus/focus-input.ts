@@ -11,26 +11,7 @@ import type { TrafficInput } from '../layout/service-row'
 import { PHONE_WIDTH } from '../layout/sizes'
 import type { StageInput } from '../layout/stage-layout'
 import { SMALL_WORKERS_MAX } from '../layout/stage-plan'
-
-export type TierRole = 'master' | 'etcd' | 'worker'
-
-/** The machines of one role. Their cards have the same rows, so that they can be compared. */
-export interface Tier {
-  readonly role: TierRole
-  readonly ids: readonly string[]
-  /** The machines that are in focus or have a fault. They are never folded. */
-  readonly marked: readonly string[]
-  /** Which machines get a card, unless the tier has nothing to show and is folded. */
-  readonly form: 'all' | 'marked' | 'none'
-  readonly components: readonly ComponentId[]
-  /** The components that are in focus or stopped. */
-  readonly kept: readonly ComponentId[]
-  /** The same under a focus, and otherwise empty. If there are any, states are written out. */
-  readonly named: readonly ComponentId[]
-  /** The lines for a machine's taints, labels, size and operating system. */
-  readonly traitLines: number
-  readonly hasPods: boolean
-}
+import type { Tier, TierRole } from '../layout/tier'
 
 export interface FocusInput extends Omit<StageInput, 'etcd'>, Readonly<Record<TierRole, Tier>> {
   readonly hasFullChains: boolean
@@ -39,7 +20,7 @@ export interface FocusInput extends Omit<StageInput, 'etcd'>, Readonly<Record<Ti
   /** The traffic cards with placeholders for those that don't exist yet, which reserves their rows. */
   readonly expected: Partial<TrafficInput>
   readonly opened: CloseUp['kind'] | undefined
-  /** True if nothing is in focus, and the viewport is too low for the usual layout. */
+  /** True if nothing is in focus, and a close-up leaves too little room for tiles. */
   readonly showsAll: boolean
   readonly hasWaitingPods: boolean
 }
@@ -124,6 +105,8 @@ export function focusInput(stage: StageInput, request: FocusRequest): FocusInput
     hasWaitingPods,
     showsAll,
     isBare: true,
+    hasEdge: true,
+    hasSlider: has('visitors') || stage.hasSlider,
     hasWorkerNotes: showsAll || stage.hasWorkerNotes,
     hasFullChains: !showsAll,
     // Chips of a lower rank would yield to a workload's card.
@@ -174,8 +157,9 @@ export function reductionsOf(input: FocusInput): readonly FocusInput[] {
   const { opened, showsAll } = input
   const isOfPods = ['pod', 'configuration', 'claim', 'labels'].includes(opened ?? '')
   const isOpenBelow = isOfPods || opened === 'service'
-  const isPhone = input.width < PHONE_WIDTH && !input.presenterScaleMin
+  const isPhone = input.width < PHONE_WIDTH && !input.isEnlarged
   const steps: Reduction[] = [
+    () => ({ hasEdge: false }),
     inTiers(['worker'], onlyKept),
     () => ({ podRows: 2 }),
     ...(showsAll ? [noEntrance, () => ({ dns: '' })] : []),

@@ -2,7 +2,8 @@ import { expect, it } from 'vitest'
 import type { StageTarget } from '../../../lab/lessons/stage-direction'
 import { overlaps } from '../../base/rect'
 import type { StageInput } from '../layout/stage-layout'
-import { type ChainOutline, WORKLOAD_RANK } from '../layout/workload-row'
+import type { ChainOutline } from '../layout/workload-cards'
+import { WORKLOAD_RANK } from '../layout/workload-cards'
 import { type FocusRequest, focusInput } from './focus-input'
 import { layOutFocus } from './focus-layout'
 
@@ -69,19 +70,18 @@ it.each(['etcd', 'scheduler', 'pod', 'service'] as const)('keeps Visitors beside
   expect(layOut({ height: 130 }, { opened }).trafficCards.has('visitors')).toBe(true)
 })
 
-function chainOf(id: string, rank: number, width: number, briefWidth = width): ChainOutline {
-  const root = { id, label: id, width, briefWidth }
-  return { root, owned: [], ownedWidth: 0, rank, isActive: false }
+function chainOf(id: string, rank: number, textWidth: number): ChainOutline {
+  return { id, label: id, textWidth, hasBody: rank === WORKLOAD_RANK, rank, isActive: false }
 }
 
 it("keeps a chip in focus, even if a workload's card then has no room", () => {
-  const chains = [chainOf('webhook', 1, 400), chainOf('web', WORKLOAD_RANK, 420, 200)]
+  const chains = [chainOf('webhook', 1, 300), chainOf('web', WORKLOAD_RANK, 160)]
   const { chips } = layOut({ width: 500, height: 430, chains }, { kinds: ['Deployment'] })
-  expect([...chips.keys()]).toEqual(['webhook', 'web'])
+  expect([...chips.keys()]).toEqual(['web', 'webhook'])
 })
 
 it.each(['etcd', 'scheduler'] as const)('keeps a workload in focus beside %s', (opened) => {
-  const chains = [chainOf('web', WORKLOAD_RANK, 320, 120)]
+  const chains = [chainOf('web', WORKLOAD_RANK, 76)]
   const { chips, height } = layOut(
     { height: 130, chains, services: [] },
     { opened, targets: [ETCD, { type: 'objects', resource: 'deploy' }], kinds: ['Deployment'] },

@@ -1,35 +1,29 @@
 // Lays out Machines under a focus: only the rows that it needs, as large as the viewport allows.
 
 import type { Rect } from '../../base/rect'
-import { bodyHeightFor } from '../layout/cell-grid'
-import { type ComponentSlots, tierSlots } from '../layout/component-slots'
+import { tierRows } from '../layout/component-slots'
 import { SPLIT_GAP } from '../layout/control-plane'
 import { edgeRect } from '../layout/edge'
-import { placeTraffic, serviceRowHeight } from '../layout/service-row'
+import { ADD_WORKER_WIDTH, placeTraffic } from '../layout/service-row'
 import {
+  CARD_WIDTH_MIN,
   type Density,
+  FOOT_LINE,
+  fullSpan,
   GAP,
+  heightOfLines,
   MARGIN,
   MASTER_LINE,
-  NOTE_LINE,
   rowWidth,
-  SLIM_CARD,
   SPACING,
 } from '../layout/sizes'
 import type { StageLayout } from '../layout/stage-layout'
-import { METER_LINE_WIDTH, shapesOf } from '../layout/stage-plan'
+import { shapesOf } from '../layout/stage-plan'
+import type { TierRole } from '../layout/tier'
 import { placeTopRow } from '../layout/top-row'
 import { placeWorkers, workerWidthAt, zoneLanes } from '../layout/worker-area'
-import { placeWorkloads } from '../layout/workload-row'
-import { type FocusInput, reductionsOf, type Tier, type TierRole } from './focus-input'
-
-export interface PlacedTier extends Tier {
-  readonly slots: ComponentSlots
-  /** The machines without a card. */
-  readonly folded: readonly string[]
-  /** The line that stands for them. Undefined if there are none, or there is no room. */
-  readonly line: Rect | undefined
-}
+import { placeStrip } from '../layout/workload-cards'
+import { type FocusInput, reductionsOf } from './focus-input'
 
 interface Fit {
   readonly scale: number
@@ -42,27 +36,27 @@ interface Fit {
 const SCALES = [1.6, 1.45, 1.3, 1.15]
 /** An enlarged stage keeps this width, at which each of three workers has two columns of pods. */
 const ENLARGED_WIDTH_MIN = 690
-/** A card's least widths: for a component with its state, and for a name with a power button. */
-const [CARD_WIDTH, CARD_WIDTH_MIN] = [150, 96]
+/** A card's least width for a component with its state. */
+const CARD_WIDTH = 150
 /** This many machines share a row even on a phone. */
 const COLUMNS_MIN = 3
 const FOLDED_WIDTH = 300
 const EXTRA_MAX = { pods: 84, gap: 14 }
-/** The height that Add worker needs below the workers, if it also uses the stage's footer. */
-const ADD_WORKER_LINE = 15
+/** The height that Add worker needs below the workers. */
+const ADD_WORKER_LINE = 19
 const GAPS_MAX = 4
 const NO_RECT: Rect = { x: 0, y: 0, width: 0, height: 0 }
 
 /** Returns the layout with the most detail that fits, or else a taller one with the least. */
 export function layOutFocus(wanted: FocusInput, scaleMax: number): StageLayout {
-  const { width, height, presenterScaleMin = 1 } = wanted
+  const { width, height } = wanted
   const { ids, marked } = wanted.master
   const mastersWidth = marked.length > 0 ? rowWidth(ids.length, CARD_WIDTH_MIN) + 2 * MARGIN : 0
   const widthMin = Math.max(ENLARGED_WIDTH_MIN, mastersWidth)
   const larger = SCALES.filter((scale) => scale <= Math.min(scaleMax, width / widthMin))
-  const smallest: Fit = { scale: presenterScaleMin, density: 'tight', cardWidthMin: CARD_WIDTH_MIN }
+  const smallest: Fit = { scale: 1, density: 'tight', cardWidthMin: CARD_WIDTH_MIN }
   const fits = [...larger, 1].flatMap((scale): Fit[] => [
-    { scale, density: 'compact', cardWidthMin: CARD_WIDTH },
+    { scale, density: 'roomy', cardWidthMin: CARD_WIDTH },
     { scale, density: 'tight', cardWidthMin: CARD_WIDTH },
   ])
   const inputs = reductionsOf(wanted)
@@ -91,7 +85,7 @@ function planTier(input: FocusInput, role: TierRole, { scale, density, cardWidth
   const ids = tier.form === 'none' || !isWanted ? [] : tier.form === 'all' ? tier.ids : tier.marked
   const lanes = zoneLanes(ids, input.zones)
   const widthOf = (shape: Parameters<typeof workerWidthAt>[0]) =>
-    workerWidthAt(shape, input.width / scale)
+    workerWidthAt(shape, fullSpan(input.width / scale))
   // Lanes are equally wide, so one with a single worker would waste room.
   const hasLanes = lanes?.every(([, workers]) => workers.length > 1)
   const shapes = [...(lanes && hasLanes ? shapesOf(lanes) : []), ...shapesOf([['', ids]])]
@@ -108,39 +102,36 @@ function planTier(input: FocusInput, role: TierRole, { scale, density, cardWidth
     width,
     folded,
     hasCards: ids.length > 0,
-    ...tierSlots(tier, width, density),
+    ...tierRows(tier, width, density),
   }
 }
 
 /** Returns the sizes of a worker's card below its components. */
-function workerBottom(input: FocusInput, width: number, density: Density) {
+function workerBottom(input: FocusInput, density: Density) {
   const { padding, disk, diskCable } = SPACING[density]
   const { hasPods, traitLines } = input.worker
-  const meterLines = input.hasMeters && traitLines > 0 ? (width < METER_LINE_WIDTH ? 2 : 1) : 0
-  const hasSlimWorkers = width < SLIM_CARD
-  const noteLines = hasSlimWorkers && input.hasWorkerNotes ? Math.min(2, input.podRows) : 0
+  // The status stands in the foot, because the components are what the focus is about.
+  const footLines = Number(!!input.hasWorkerFoot && traitLines > 0) + Number(!!input.hasWorkerNotes)
   const hasDisks = hasPods && input.hasDisks === true
   return {
-    meterLines,
-    hasSlimWorkers,
     hasDisks,
-    workerFoot: padding + Math.max(meterLines, noteLines) * NOTE_LINE,
-    body: hasPods ? bodyHeightFor(input.podRows, 0) : 0,
+    workerFoot: padding + footLines * FOOT_LINE,
+    body: hasPods ? heightOfLines(input.podRows) : 0,
     diskRow: hasDisks ? disk + diskCable : 0,
   }
 }
 
 function place(input: FocusInput, fit: Fit): StageLayout {
   const { scale, density, extra = { pods: 0, gap: 0, top: 0 } } = fit
-  const { padding, line, wireRow, aboveWorkers, channel } = SPACING[density]
+  const { padding, line, wireRow, lane, channel } = SPACING[density]
   const width = input.width / scale
   let y = padding + extra.top
-  const row = () => ({ width, y, m: 1, density })
+  const row = () => ({ ...fullSpan(width), width, y, m: 1, density })
   const skip = (gap: number, growth = extra.gap) => {
-    if (y > padding + extra.top) y += gap + growth
+    if (y > start) y += gap + growth
   }
   const placeTier = (plan: ReturnType<typeof planTier>, height: number, diskRow = 0) => {
-    const { tier, slots, folded, hasCards } = plan
+    const { tier, rows, pitch, folded, hasCards } = plan
     const area = placeWorkers(plan.shape, row(), { height, diskRow })
     if (hasCards) y = area.bottom
     const hasLine = folded.length > 0 && tier.form !== 'none'
@@ -151,21 +142,22 @@ function place(input: FocusInput, fit: Fit): StageLayout {
       height: line,
     }
     if (hasLine) y = rect.y + line
-    return { ...area, tier: { ...tier, slots, folded, line: hasLine ? rect : undefined } }
+    return { ...area, tier: { ...tier, rows, pitch, folded, line: hasLine ? rect : undefined } }
   }
   const placeUpper = (role: TierRole) => {
     const plan = planTier(input, role, fit)
     if (plan.tier.ids.length > 0 && plan.tier.form !== 'none') skip(wireRow, 0)
-    const head = plan.head + padding - 1
+    const head = plan.head + (plan.rows[0] || plan.tier.traitLines ? padding / 2 : 0)
     return {
       head,
       ...placeTier(plan, head + (plan.tier.hasPods ? input.masterLines * MASTER_LINE : 0)),
     }
   }
 
-  const top = placeTopRow(input, row())
+  const top = placeTopRow(input, { ...row(), y: extra.top })
   const hasTopRow = top.machines.size > 0 || !!top.provider
-  if (hasTopRow) y = top.bottom
+  y = hasTopRow ? top.bottom : y + (input.hasEdge ? padding : 0)
+  const start = hasTopRow ? 0 : y
   if (input.hasCurtain) skip(wireRow, 0)
   const curtain = input.hasCurtain
     ? { x: MARGIN, y, width: width - 2 * MARGIN, height: line }
@@ -173,17 +165,17 @@ function place(input: FocusInput, fit: Fit): StageLayout {
   y += curtain?.height ?? 0
   const [master, etcd] = [placeUpper('master'), placeUpper('etcd')]
   if (input.isSplit) y += SPLIT_GAP
-  const control = { ...NO_RECT, width, height: y }
+  const insideTop = hasTopRow ? top.insideTop : extra.top + padding / 2
+  const hasPlane = input.hasEdge && y > Math.max(start, top.bottom)
+  if (hasPlane) y += padding
+  const control = hasPlane ? edgeRect(width, insideTop, y) : { ...NO_RECT, y, width }
 
   const plan = planTier(input, 'worker', fit)
-  const { body, diskRow, ...bottom } = workerBottom(input, plan.width, density)
-  if (input.hasWorkloadRow) skip(0)
-  const workloads = input.hasWorkloadRow ? placeWorkloads(input, row()) : undefined
-  if (workloads) y = workloads.bottom - aboveWorkers
-  // A faulty worker has labels on its top edge, even in the first row.
-  if (plan.hasCards && (workloads || input.hasWorkerNotes))
-    y += aboveWorkers + (workloads ? 0 : extra.gap)
-  else if (plan.tier.form !== 'none') skip(plan.hasCards ? aboveWorkers : wireRow)
+  const { body, diskRow, ...bottom } = workerBottom(input, density)
+  if (input.hasWorkloadRow) skip(lane / 2 + padding)
+  const workloads = input.hasWorkloadRow ? placeStrip(input, row()) : undefined
+  if (workloads) y = workloads.bottom
+  if (plan.tier.form !== 'none') skip(workloads || !plan.hasCards ? wireRow : lane)
   const workersTop = y
   const worker = placeTier(
     plan,
@@ -192,19 +184,28 @@ function place(input: FocusInput, fit: Fit): StageLayout {
   )
   const channelTop = y
 
-  const trafficHeight = serviceRowHeight({ ...input, ...input.expected }, row())
-  if (trafficHeight > 0) skip(channel)
-  const { insideBottom, ...traffic } = placeTraffic(input, row())
-  const height = y + (trafficHeight || (input.canAddWorker && plan.hasCards ? ADD_WORKER_LINE : 0))
-  const insideTop = hasTopRow ? top.insideTop : extra.top + 1
-  const hasOutsideRow = !!insideBottom && insideBottom < y + trafficHeight
-  // An edge with nothing outside it would only be a border around the picture.
-  const hasEdge = input.hasEdge && insideBottom && (input.clients[0] || hasOutsideRow)
+  const expected = (at: number) =>
+    placeTraffic({ ...input, ...input.expected }, { ...row(), y: at })
+  const hasTraffic = expected(0).trafficCards.size > 0
+  // Add worker stands below the last worker, unless that is a master, whose card is too low.
+  const hasButton = input.canAddWorker && plan.hasCards && !input.workerMasters
+  if (hasTraffic) skip(channel)
+  else if (hasButton) y += ADD_WORKER_LINE
+  const { insideBottom, bottom: trafficBottom, ...traffic } = placeTraffic(input, row())
+  const height = Math.max(trafficBottom, expected(y).bottom)
+  const buttonX = (worker.grid.lefts.at(-1) ?? 0) + plan.width - ADD_WORKER_WIDTH
   return {
     ...bottom,
     ...traffic,
-    edge: hasEdge
-      ? edgeRect(width, insideTop, hasOutsideRow ? insideBottom : height + padding)
+    edge: input.hasEdge
+      ? edgeRect(width, insideTop, trafficBottom > insideBottom ? insideBottom : height)
+      : undefined,
+    apiDoor: top.apiDoor,
+    clientWire: top.clientWire,
+    hasMasterNames: true,
+    workerMasters: input.workerMasters,
+    addWorker: hasButton
+      ? { x: buttonX, y: channelTop + 1, width: ADD_WORKER_WIDTH, height: ADD_WORKER_LINE - 1 }
       : undefined,
     entranceBottom: top.bottom,
     tiers: [master.tier, etcd.tier, worker.tier],
@@ -220,8 +221,8 @@ function place(input: FocusInput, fit: Fit): StageLayout {
     controlLabel: NO_RECT,
     masterHead: master.head,
     chips: workloads?.chips ?? new Map(),
-    moreChips: workloads?.more,
-    chipSlots: workloads?.slots ?? [],
+    moreChips: workloads?.moreChips,
+    chipSlots: workloads?.chipSlots ?? [],
     waiting: workloads?.waiting ?? { ...NO_RECT, y: workersTop },
     hasWaitingReason: input.hasWaitingReason ?? false,
     workersTop,
@@ -230,6 +231,6 @@ function place(input: FocusInput, fit: Fit): StageLayout {
     lanes: worker.lanes,
     workerGrid: worker.grid,
     channelTop,
-    traffic: { ...NO_RECT, y },
+    trafficTop: y,
   }
 }

@@ -23,11 +23,13 @@ export function MachineTraits({ facts: { machine, node } }: { readonly facts: Ma
   return (
     <div className="machine-traits" style={{ height: lines * TRAIT_LINE }}>
       {nodeMarks(node, { hasRoleTaints: true }).map(({ text, title }) => (
-        <b key={title} title={title} data-testid="node-mark">
+        <b key={title} className="node-mark" title={title} data-testid="node-mark">
           {text}
         </b>
       ))}
-      <span>{traits.filter(Boolean).join(' · ')}</span>
+      {traits.filter(Boolean).map((trait) => (
+        <span key={String(trait)}>{trait} </span>
+      ))}
     </div>
   )
 }
@@ -35,5 +37,5 @@ export function MachineTraits({ facts: { machine, node } }: { readonly facts: Ma
 /** Counts the pods that a focus leaves out, so that a busy worker doesn't look empty. */
 export function OtherPods({ id }: { readonly id: string }) {
   const count = useValue(stageFocusOf(useSession()))?.otherPods[id]
-  return count && <span className="text-xs text-muted">{formatCount(count, 'other pod')}</span>
+  return count && <span className="machine-note">{formatCount(count, 'other pod')}</span>
 }

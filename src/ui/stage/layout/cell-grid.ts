@@ -1,20 +1,28 @@
+// Divides a card into the cells of its pods. The fewer pods it has, the larger their cells.
+
 import type { Rect } from '../../base/rect'
-import { CELL_METRICS, type CellSize } from '../../marks/pod-name'
-import { type FineGrid, fineGrid, roundUpToStep } from './fine-grid'
-import { CARD_PADDING, gutterOf, MASTER_LINE, NARROW_CARD, SPACING } from './sizes'
+import { centre } from '../../base/rect'
+import type { FineGrid } from './fine-grid'
+import { fineGrid, roundUpToStep } from './fine-grid'
+import { CARD_PADDING, clamp, heightOfLines, MASTER_LINE, POD_ROW_GAP } from './sizes'
 import type { StageLayout } from './stage-layout'
 
+/**
+ * - `tile`: the cube above the name and the status.
+ * - `card`: the cube beside the name and the status.
+ * - `line`: all three in one line.
+ * - `cube`: only the cube.
+ * - `tall`: a stack that fills its share of the card with a small cube per pod.
+ */
+export type CellSize = 'tall' | 'tile' | 'card' | 'line' | 'cube'
+type PodSize = Exclude<CellSize, 'tall'>
+
 /** A grid of equally sized pod cells, filled row by row from the top left corner. */
-export interface CellGrid {
-  readonly x: number
-  readonly y: number
+export interface CellGrid extends Rect {
+  readonly size: CellSize
   readonly columns: number
   readonly rows: number
-  readonly width: number
-  readonly height: number
-  readonly gapX: number
-  readonly gapY: number
-  /** The factor by which the content of each cell is enlarged. */
+  /** The factor by which the content of each cell, and the gaps, are enlarged. */
   readonly scale: number
   /**
    * The grid inside a tall cell, with one square per stacked pod. Squares have the same size on all
@@ -23,125 +31,121 @@ export interface CellGrid {
   readonly squares?: FineGrid
 }
 
-interface SizeRule {
-  readonly height: number
-  readonly widthMin: number
+type Size = Pick<Rect, 'width' | 'height'>
+
+const SIZES: { readonly [size in PodSize]: { readonly min: Size; readonly max: Size } } = {
+  tile: { min: { width: 72, height: 72 }, max: { width: 114, height: 108 } },
+  card: { min: { width: 100, height: 34 }, max: { width: 240, height: 44 } },
+  line: { min: { width: 80, height: 22 }, max: { width: 240, height: 26 } },
+  cube: { min: { width: 20, height: 20 }, max: { width: 34, height: 34 } },
 }
+/** The minimum size of a tall cell: one line of text and one row of cubes. */
+const TALL: Size = { width: 124, height: 62 }
 
-export type RowSize = Exclude<CellSize, 'tall' | 'row'>
+/** The width of a line that holds a cube and the random end of a pod's name. */
+const NAMED_WIDTH_MIN = 74
 
-/** A large cell has room for a status line, and a medium one for the full name of a pod. */
-const RULES: { readonly [size in RowSize]: SizeRule } = {
-  large: { height: 44, widthMin: 240 },
-  tile: { height: 36, widthMin: 124 },
-  medium: { height: 24, widthMin: 220 },
-  slim: { height: 24, widthMin: 112 },
-  small: { height: 24, widthMin: 86 },
+export const CELL_GAP = 6
+
+/** Returns the size that suits a cell which no grid has placed. */
+export function cellSizeOf({ width, height }: Size): PodSize {
+  if (width < NAMED_WIDTH_MIN) return 'cube'
+  return height >= SIZES.card.min.height && width >= SIZES.card.min.width ? 'card' : 'line'
 }
-/** The width that a cell needs beside its workload's name, for icons and, on one line, the suffix. */
-const BESIDE_NAME = { large: 50, tile: 44, medium: 110, slim: 86, small: 78 }
-const CELL_SIZES: readonly RowSize[] = ['large', 'tile', 'medium', 'slim', 'small']
-/** The minimum size of a tall cell: one line of text and one row of pod icons. */
-const TALL: SizeRule = { height: 62, widthMin: 124 }
-
-/** A worker has this many rows of pods before its cells or the wires get spare height. */
-export const COMFORT_ROWS = 5
-const MEDIUM_HEIGHT_MAX = 30
-const TILE_HEIGHT_MAX = 50
-/** Tiles get spare height only if a card still has room for this many. */
-const TILES_MIN = 3
-/** Tiles get this narrow if a card would otherwise have only one column. */
-const PAIRED_TILE = { ...RULES.tile, widthMin: 100 }
-/** The gap above each row of tiles, which holds their tags. */
-const TILE_ROW_GAP = 8
-
-export const CELL_GAP = 10
-const CELL_ROW_GAP = 4
-/** Widths in the waiting area: a cell, its minimum, and the label. */
-const WAITING_CELL_WIDTH = 160
-const WAITING_CELL_WIDTH_MIN = 86
-const WAITING_LABEL = 104
-const WAITING_PADDING = 4
-const WAITING_CELL_HEIGHT = 20
-/** A narrower waiting area has no label. */
-const WAITING_LABELED_MIN = 500
-/** The fraction of the waiting area's width that pod cells may use while it shows a reason. */
-const WAITING_CELLS_FRACTION = 0.5
 
 /** Returns the part of a worker card that holds its pods. */
 export function workerBody(layout: StageLayout, id: string): Rect {
   const card = layout.machines.get(id)!
-  const isPlain = layout.components && !layout.components[id]?.length
-  const workerHead = isPlain ? SPACING[layout.density].head : layout.workerHead
   return {
-    x: card.x + gutterOf(card.width),
-    y: card.y + workerHead,
-    width: card.width - gutterOf(card.width) - CARD_PADDING,
-    height: card.height - workerHead - layout.workerFoot,
+    x: card.x + CARD_PADDING,
+    y: card.y + layout.workerHead,
+    width: card.width - 2 * CARD_PADDING,
+    height: card.height - layout.workerHead - layout.workerFoot,
   }
 }
 
-/** Returns the height that `pods` cells need on a worker's card. */
-export function bodyHeightFor(pods: number, cardWidth: number): number {
-  const { columns } = maxCells(
-    { width: cardWidth - gutterOf(cardWidth) - CARD_PADDING, height: 0 },
-    RULES.slim,
-  )
-  return Math.ceil(pods / columns) * (RULES.slim.height + CELL_ROW_GAP) - CELL_ROW_GAP
-}
+export const gridCapacity = ({ columns, rows }: CellGrid): number => columns * rows
 
-export function gridCapacity(grid: CellGrid): number {
-  return grid.columns * grid.rows
-}
-
-export function cellRect(grid: CellGrid, slot: number): Rect {
-  const { x, y, columns, width, height, gapX, gapY } = grid
+export function cellRect({ x, y, columns, width, height, scale }: CellGrid, slot: number): Rect {
   return {
-    x: x + (slot % columns) * (width + gapX),
-    y: y + Math.floor(slot / columns) * (height + gapY),
+    x: x + (slot % columns) * (width + CELL_GAP * scale),
+    y: y + Math.floor(slot / columns) * (height + POD_ROW_GAP * scale),
     width,
     height,
   }
 }
 
-/** The width of the longest workload's name, and the number of pods for which tiles give up spare height. */
-export interface CellNeeds {
-  readonly nameEm?: number
-  readonly pods?: number
+const countIn = (length: number, cell: number, gap: number) =>
+  Math.floor((length + gap) / (cell + gap) + 0.001)
+const shareOf = (length: number, count: number, gap: number) => (length + gap) / count - gap
+
+/** Returns the grid of cells of one size that fills an area. */
+function gridOf(area: Rect, size: CellSize, { width, height }: Size): CellGrid {
+  const columns = Math.max(1, countIn(area.width, width, CELL_GAP))
+  const rows = Math.max(1, countIn(area.height, height, POD_ROW_GAP))
+  return { x: area.x, y: area.y, width, height, size, columns, rows, scale: 1 }
 }
 
-/** Returns the cell grid of a worker card's body for a cell size. */
-export function workerGrid(
-  body: Rect,
-  size: RowSize,
-  { nameEm = 0, pods = 0 }: CellNeeds = {},
-): CellGrid {
-  const widthMin = nameEm && nameEm * CELL_METRICS[size].size + BESIDE_NAME[size]
-  const widened = (one: SizeRule) => ({ ...one, widthMin: Math.max(one.widthMin, widthMin) })
-  const rule = widened(RULES[size])
-  if (size === 'large' || size === 'tile') {
-    const paired = size === 'tile' ? Math.min(2, maxCells(body, widened(PAIRED_TILE)).columns) : 1
-    const grid = cardGrid(body, Math.max(paired, maxCells(body, rule).columns))
-    const spare = body.height / Math.ceil(Math.max(TILES_MIN, pods) / grid.columns) - TILE_ROW_GAP
-    const height = Math.max(rule.height, Math.floor(Math.min(TILE_HEIGHT_MAX, spare)))
-    const rows = Math.floor(body.height / (height + TILE_ROW_GAP))
-    return { ...grid, y: body.y + TILE_ROW_GAP, rows, height, gapY: TILE_ROW_GAP }
-  }
-  const stretched = Math.min(
-    MEDIUM_HEIGHT_MAX,
-    Math.floor((body.height + CELL_ROW_GAP) / COMFORT_ROWS) - CELL_ROW_GAP,
-  )
-  const height = size === 'medium' ? Math.max(rule.height, stretched) : rule.height
-  const { columns, rows } = maxCells(body, { ...rule, height })
-  return { ...cardGrid(body, columns), rows, height }
+/** Returns the grid with the largest cells that holds `pods` pods. Undefined if they don't fit. */
+function fittingGrid(body: Rect, size: PodSize, pods: number): CellGrid | undefined {
+  const { min, max } = SIZES[size]
+  const cells = Array.from({ length: countIn(body.width, min.width, CELL_GAP) }, (_, index) => ({
+    width: Math.min(max.width, shareOf(body.width, index + 1, CELL_GAP)),
+    height: Math.min(max.height, shareOf(body.height, Math.ceil(pods / (index + 1)), POD_ROW_GAP)),
+  }))
+  const [largest] = cells
+    .filter(({ height }) => height >= min.height)
+    .sort((a, b) => b.width * b.height - a.width * a.height)
+  return largest && gridOf(body, size, largest)
 }
+
+/** Returns the grid with as many lines as a card holds. Pods that don't fit into it are counted. */
+export function densestLines(body: Rect): CellGrid {
+  const { min } = SIZES.line
+  const columns = Math.max(1, countIn(body.width, min.width, CELL_GAP))
+  return gridOf(body, 'line', { ...min, width: shareOf(body.width, columns, CELL_GAP) })
+}
+
+export interface CellNeeds {
+  /** The most pods that a worker has. */
+  readonly present: number
+  /** The number of pods that a worker should hold without a change of size. */
+  readonly reserved: number
+  /** False if pods are counted as soon as they lose their names. */
+  readonly allowsCubes: boolean
+}
+
+const FEW_PODS_MAX = 4
+
+/** Chooses the largest cells with which a worker has room for the pods that it may get. */
+export function workerGrid(body: Rect, { present, reserved, allowsCubes }: CellNeeds): CellGrid {
+  // A small app takes the risk that a failure changes the size of its pods.
+  const counts =
+    reserved > FEW_PODS_MAX
+      ? [reserved]
+      : [Math.max(present, reserved - 1, 2), Math.max(present, 2)]
+  const choices: (readonly [PodSize, number])[] = [
+    ...counts.map((pods) => ['tile', pods] as const),
+    ['card', counts[0]!],
+    ['line', counts[0]!],
+    ['line', Math.max(1, present)],
+    ...(allowsCubes ? [['cube', Math.max(present, reserved)] as const] : []),
+  ]
+  for (const [size, pods] of choices) {
+    const grid = fittingGrid(body, size, pods)
+    if (grid) return grid
+  }
+  return densestLines(body)
+}
+
+/** Chooses the cells of a worker with stacks, which need room for a name and a count. */
+export const stackGrid = (body: Rect, cells: number): CellGrid =>
+  fittingGrid(body, 'card', cells) ?? fittingGrid(body, 'line', cells) ?? densestLines(body)
 
 /** The padding of a tall cell and the height of its header line, in pixels. */
-export const TALL_SIDE = 10
-export const TALL_HEAD = 30
-/**
- * The maximum size of a pod's square in a tall cell, in pixels. Applies to stacks with few pods.
- */
+export const TALL_SIDE = 8
+export const TALL_HEAD = 28
+/** The maximum size of a pod's square in a tall cell, in pixels. Applies to stacks with few pods. */
 const SQUARE_MAX = 44
 
 /**
@@ -152,126 +156,74 @@ export function tallGrid(
   body: Rect,
   { cells, pods }: { readonly cells: number; readonly pods: number },
 ): CellGrid | undefined {
-  const max = maxCells(body, TALL)
-  const columns = Math.ceil(cells / max.rows)
-  if (columns > max.columns || body.width < TALL.widthMin) return undefined
-  const rows = Math.ceil(cells / columns)
-  const height = (body.height + CELL_ROW_GAP) / rows - CELL_ROW_GAP
-  if (height < TALL.height) return undefined
-  const grid = cardGrid(body, columns)
+  const columns = Math.ceil(cells / countIn(body.height, TALL.height, POD_ROW_GAP))
+  if (columns > countIn(body.width, TALL.width, CELL_GAP)) return undefined
+  const height = shareOf(body.height, Math.ceil(cells / columns), POD_ROW_GAP)
+  const grid = gridOf(body, 'tall', { width: shareOf(body.width, columns, CELL_GAP), height })
   const width = grid.width - 2 * TALL_SIDE
   const fitting = fineGrid(width, height - TALL_HEAD - TALL_SIDE, roundUpToStep(pods))
   const across = Math.max(fitting.columns, Math.ceil(width / SQUARE_MAX))
-  return { ...grid, rows, height, squares: { columns: across, pitch: width / across } }
+  return { ...grid, squares: { columns: across, pitch: width / across } }
 }
 
-function cardGrid(body: Rect, columns: number): Omit<CellGrid, 'rows' | 'height'> {
+/** Returns a grid of lines on a card that is `m` times magnified. */
+function magnifiedLines(
+  area: Rect,
+  m: number,
+  { columns, rows }: Record<'columns' | 'rows', number>,
+) {
+  const width = shareOf(area.width, columns, CELL_GAP * m)
   return {
-    x: body.x,
-    y: body.y,
+    ...area,
+    width,
+    height: heightOfLines(1) * m,
+    size: 'line',
     columns,
-    width: (body.width + CELL_GAP) / columns - CELL_GAP,
-    gapX: CELL_GAP,
-    gapY: CELL_ROW_GAP,
-    scale: 1,
-  }
-}
-
-function maxCells(body: Pick<Rect, 'width' | 'height'>, { height, widthMin }: SizeRule) {
-  return {
-    columns: Math.max(1, Math.floor((body.width + CELL_GAP) / (widthMin + CELL_GAP))),
-    rows: Math.max(1, Math.floor((body.height + CELL_ROW_GAP) / (height + CELL_ROW_GAP))),
-  }
+    rows,
+    scale: m,
+  } as const
 }
 
 /** Returns the grid of pod cells below a master's components, which may have no rows. */
 export function masterGrid(
   card: Rect,
-  layout: StageLayout,
+  { masterHead, magnification: m }: StageLayout,
   columnsMax = Number.POSITIVE_INFINITY,
 ): CellGrid {
-  const { masterHead, magnification } = layout
-  const inner = card.width / magnification - 2 * CARD_PADDING
-  const columns = Math.min(columnsMax, maxCells({ width: inner, height: 0 }, RULES.small).columns)
-  return {
-    x: card.x + CARD_PADDING * magnification,
-    y: card.y + masterHead * magnification,
-    columns,
-    rows: Math.round((card.height / magnification - masterHead) / MASTER_LINE),
-    width: ((inner + CELL_GAP) / columns - CELL_GAP) * magnification,
-    height: RULES.small.height * magnification,
-    gapX: CELL_GAP * magnification,
-    gapY: (MASTER_LINE - RULES.small.height) * magnification,
-    scale: magnification,
-  }
+  const width = card.width - 2 * CARD_PADDING * m
+  const area = { ...card, x: card.x + CARD_PADDING * m, y: card.y + masterHead * m, width }
+  const columns = clamp(countIn(width / m, SIZES.line.min.width, CELL_GAP), {
+    min: 1,
+    max: columnsMax,
+  })
+  const rows = Math.round((card.height / m - masterHead) / MASTER_LINE)
+  return magnifiedLines(area, m, { columns, rows })
 }
 
-/** Returns the width of the waiting area's label, before magnification. 0 if it has no room. */
-export function waitingLabelWidth(layout: StageLayout): number {
-  const hasRoom = layout.waiting.width / layout.magnification >= WAITING_LABELED_MIN
-  return hasRoom ? WAITING_LABEL : 0
-}
+/** A wider waiting area has its pods beside the reason, and a narrower one above it. */
+const WAITING_LINE_WIDTH = 260
+const WAITING_CELL_WIDTH = 150
+const WAITING_ROWS_MAX = 3
+/** The height that a column keeps for three lines of the reason. */
+const REASON_HEIGHT = 48
 
-/** Returns the grid of pod cells in the waiting area, between its label and the reason text. */
+export const isWaitingLine = ({ waiting, magnification }: StageLayout): boolean =>
+  waiting.width / magnification >= WAITING_LINE_WIDTH
+
+/** Returns the grid of the pods that have no node. It leaves room for the reason. */
 export function waitingGrid(layout: StageLayout): CellGrid {
-  const { waiting, magnification, hasWaitingReason } = layout
-  const start = waitingLabelWidth(layout) || WAITING_PADDING
-  const inner = waiting.width / magnification - start - WAITING_PADDING
-  const forCells = inner * (hasWaitingReason ? WAITING_CELLS_FRACTION : 1) + CELL_GAP
-  const columnsAt = (cell: number) => Math.floor(forCells / (cell + CELL_GAP))
-  // Narrower cells are worth it only to show the three pods of a typical Deployment one by one.
-  const columns = Math.max(
-    1,
-    columnsAt(WAITING_CELL_WIDTH),
-    Math.min(3, columnsAt(WAITING_CELL_WIDTH_MIN)),
-  )
-  const width = Math.min(WAITING_CELL_WIDTH, forCells / columns - CELL_GAP)
-  return {
-    x: waiting.x + start * magnification,
-    y: waiting.y + (waiting.height - WAITING_CELL_HEIGHT * magnification) / 2,
-    columns,
-    rows: 1,
-    width: width * magnification,
-    height: WAITING_CELL_HEIGHT * magnification,
-    gapX: CELL_GAP * magnification,
-    gapY: CELL_ROW_GAP * magnification,
-    scale: magnification,
+  const { waiting, magnification: m, hasWaitingReason } = layout
+  if (!isWaitingLine(layout)) {
+    const height = waiting.height / m - (hasWaitingReason ? REASON_HEIGHT : 0)
+    const rows = clamp(countIn(height, heightOfLines(1), POD_ROW_GAP), {
+      min: 1,
+      max: WAITING_ROWS_MAX,
+    })
+    return magnifiedLines(waiting, m, { columns: 1, rows })
   }
-}
-
-/** Returns the cell sizes for a worker's card, largest first. Large cells need a scaled stage. */
-export function cellSizesFor(body: Rect, { scale }: StageLayout): readonly RowSize[] {
-  const usual: readonly RowSize[] =
-    body.width < NARROW_CARD ? ['tile', 'slim', 'small'] : CELL_SIZES.slice(scale === 1 ? 1 : 0)
-  return usual.filter((size) => RULES[size].height <= body.height)
-}
-
-/**
- * Returns the largest cell size at which `pods` pods fit on the card, or the smallest size if they
- * fit at none.
- */
-export function chooseCellSize(body: Rect, pods: number, sizes = CELL_SIZES): RowSize {
-  return sizes.find((size) => pods <= gridCapacity(workerGrid(body, size))) ?? 'small'
-}
-
-/**
- * Chooses the cells of the workers. Whole names, and tiles for a few `present` pods, come before the
- * `reserved` room, which keeps a pod in place when another one arrives.
- */
-export function chooseCells(
-  body: Rect,
-  { present, reserved, nameEm }: Record<'present' | 'reserved' | 'nameEm', number>,
-  sizes: readonly RowSize[],
-): readonly [RowSize, CellNeeds?] {
-  const fitting = (pods: number, some: readonly RowSize[]) => {
-    const size = some.find((one) => pods <= gridCapacity(workerGrid(body, one, { nameEm, pods })))
-    return size && ([size, { nameEm, pods }] as const)
-  }
-  const tiles = sizes.filter((size) => size === 'large' || size === 'tile')
-  return (
-    fitting(reserved, tiles) ??
-    fitting(Math.max(present, reserved - 1), reserved > TILES_MIN + 1 ? [] : tiles.slice(-1)) ??
-    fitting(reserved, sizes) ??
-    fitting(present, sizes) ?? [chooseCellSize(body, present, sizes)]
-  )
+  const room = (waiting.width / m) * (hasWaitingReason ? 0.5 : 1)
+  const columns = Math.max(1, countIn(room, WAITING_CELL_WIDTH, CELL_GAP))
+  const width = Math.min(room, columns * (WAITING_CELL_WIDTH + CELL_GAP) - CELL_GAP) * m
+  const y = centre(waiting).y - (heightOfLines(1) * m) / 2
+  return magnifiedLines({ ...waiting, y, width }, m, { columns, rows: 1 })
 }

@@ -1,153 +1,123 @@
-// Lays out the inside of a machine's card: its components and its power button.
+// Arranges a machine's components in rows. CSS lays out each row. The rectangles are for what has
+// no DOM: the arrow keys, the wires and the overview's canvas.
+
 import type { Rect } from '../../base/rect'
-import type { ComponentId, ComponentRef } from '../../kinds/machine/component-catalog'
-import type { Tier } from '../focus/focus-input'
-import { type Density, SPACING, TRAIT_LINE } from './sizes'
-import type { StageLayout } from './stage-layout'
+import type { ComponentId } from '../../kinds/machine/component-catalog'
+import type { Density } from './sizes'
+import { SPACING, TRAIT_LINE } from './sizes'
+import type { StageInput, StageLayout } from './stage-layout'
+import type { ComponentRows, Tier } from './tier'
 
 /** The components' rectangles, relative to the card's corner and before magnification. */
 export type ComponentSlots = ReadonlyMap<ComponentId, Rect>
 
-type Rows = readonly (readonly ComponentId[])[]
+type Row = ComponentRows[number]
 
-const MASTER: Rows[number] = ['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-scheduler']
-export const WORKER_COMPONENTS: Rows[number] = ['kubelet', 'runtime', 'kube-proxy']
-/** The widths of a component's icon, name and padding. They must match machine.css. */
-const WIDTHS: { readonly [id in ComponentId]?: number } = {
-  etcd: 50,
-  kubelet: 62,
-  runtime: 64,
-  'kube-scheduler': 75,
-  'kube-proxy': 85,
-}
-const DEFAULT_WIDTH = 79
-const GAP = 3
-const PADDING = 4
+const MASTER: Row = ['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-scheduler']
+export const WORKER_COMPONENTS: Row = ['kubelet', 'runtime', 'kube-proxy']
 
-const widthOf = (ids: Rows[number]): number =>
-  ids.reduce((sum, id) => sum + (WIDTHS[id] ?? DEFAULT_WIDTH), 0)
-
-export function masterRows(cardWidth: number): Rows {
-  return wrap(MASTER, [4, 2], cardWidth - 2 * PADDING)
-}
-
-export function workerRows(cardWidth: number): Rows {
-  return wrap(WORKER_COMPONENTS, [3, 2], cardWidth - 2 * PADDING)
-}
-
-/** The rows of a master that is a worker too. `nodeRows` are those of a plain worker. */
-export function workerMasterRows(cardWidth: number, nodeRows = workerRows(cardWidth)): Rows {
-  const all = [...MASTER, ...WORKER_COMPONENTS]
-  const isOneRow = wrap(all, [all.length], cardWidth - 2 * PADDING).length === 1
-  return isOneRow ? [all] : [...masterRows(cardWidth), ...nodeRows]
-}
-
-/** Wraps components at the first of the column counts that fits, or else into one column. */
-function wrap(ids: Rows[number], columnCounts: readonly number[], width: number): Rows {
-  const rowsAt = (columns: number) =>
-    ids.flatMap((_, index) => (index % columns === 0 ? [ids.slice(index, index + columns)] : []))
-  const fits = (row: Rows[number]) => widthOf(row) + (row.length - 1) * GAP <= width
-  return columnCounts.map(rowsAt).find((rows) => rows.every(fits)) ?? rowsAt(1)
-}
-
+/** A master of this width holds the names of two components side by side. */
+export const NAMES_WIDTH_MIN = 154
+/** A master of this width holds its name, a dot for each component and its power button. */
+export const ONE_LINE_WIDTH_MIN = 150
+/** The width of a component with its dot, its name and its crown or key. */
+const COMPONENT_WIDTH = 92
 /** The width of a component with its state beside its name. A narrower one has a second line. */
-export const WORDED_WIDTH = 140
-const WORD_LINE = 14
+export const WORDED_WIDTH = 156
+const WORD_LINE = 12
+const PADDING = 6
+const GAP = 3
 
-/** Lays out the components of a tier's cards. `head` is the height of a card above its pods. */
-export function tierSlots(
-  { components, named, traitLines }: Tier,
-  cardWidth: number,
-  density: Density,
-) {
-  const { head, componentRow } = SPACING[density]
-  const inner = cardWidth - 2 * PADDING
-  const hasWords = named.length > 0
-  const counts = hasWords ? [inner > 2 * WORDED_WIDTH + GAP ? 2 : 1] : [components.length, 2]
-  const rows = wrap(components, counts, inner)
-  const pitch = hasWords
-    ? SPACING.compact.componentRow + (inner < WORDED_WIDTH ? WORD_LINE - GAP : 0)
-    : componentRow
-  const top = head + traitLines * TRAIT_LINE
-  const slots = slotsOf(rows, cardWidth, { head: top, componentRow: pitch })
-  return { slots, head: top + rows.length * pitch + 1 }
+const inColumns = (ids: Row, columns: number): ComponentRows =>
+  ids.flatMap((_, index) => (index % columns === 0 ? [ids.slice(index, index + columns)] : []))
+
+function namedRows(ids: Row, cardWidth: number): ComponentRows {
+  if (cardWidth >= ids.length * COMPONENT_WIDTH) return ids[0] ? [ids] : []
+  return inColumns(ids, cardWidth >= NAMES_WIDTH_MIN ? 2 : 1)
 }
 
-/** Undefined in the usual layout. */
+/** Returns how many rows a master has below its name. With 0, its dots stand beside the name. */
+export function masterRowCount(cardWidth: number, hasNames: boolean): number {
+  return hasNames ? namedRows(MASTER, cardWidth).length : Number(cardWidth < ONE_LINE_WIDTH_MIN)
+}
+
+/** A real cluster reports only some of a master's components, and none of a worker's. */
+const reported = ({ components }: Pick<StageInput, 'components'>, id: string): Row =>
+  MASTER.filter((name) => !components || components[id]?.includes(name))
+
+/** Returns the rows of a card among the workers, which can belong to a master. */
+export function workerRowsAt(
+  input: Pick<StageInput, 'components' | 'workerMasters'>,
+  id: string,
+  cardWidth: number,
+): ComponentRows {
+  const own = input.components ? [] : WORKER_COMPONENTS
+  const isMaster = input.components || input.workerMasters?.includes(id)
+  const control = isMaster && cardWidth >= NAMES_WIDTH_MIN ? reported(input, id) : []
+  const all = [...control, ...own]
+  if (cardWidth >= all.length * COMPONENT_WIDTH) return namedRows(all, cardWidth)
+  return [...namedRows(control, cardWidth), ...(own[0] ? [own] : [])]
+}
+
+/** Arranges the components of a tier's cards. `head` is the height of a card above its pods. */
+export function tierRows({ components, named, traitLines }: Tier, width: number, density: Density) {
+  const { head, componentRow } = SPACING[density]
+  const inner = width - 2 * PADDING
+  const control = components.filter((id) => MASTER.includes(id))
+  const own = components.filter((id) => !MASTER.includes(id))
+  const rows = named[0]
+    ? inColumns(components, inner > 2 * WORDED_WIDTH + GAP ? 2 : 1)
+    : [...namedRows(control, width), ...(own[0] ? [own] : [])]
+  const pitch =
+    named[0] && inner < WORDED_WIDTH ? SPACING.tight.componentRow + WORD_LINE : componentRow
+  return { rows, pitch, head: head + traitLines * TRAIT_LINE + rows.length * pitch + 1 }
+}
+
+/** Undefined unless the layout is reduced to a focus. */
 export const tierOf = ({ tiers }: StageLayout, machine: string) =>
   tiers?.find(({ ids }) => ids.includes(machine))
 
-export function masterSlots(layout: StageLayout, id: string): ComponentSlots {
-  if (layout.tiers) return tierOf(layout, id)!.slots
+export function masterRows(layout: StageLayout, id: string): ComponentRows {
+  if (layout.tiers) return tierOf(layout, id)!.rows
   const width = layout.machines.get(id)!.width / layout.magnification
-  const { components, density } = layout
-  // A real cluster may report only some components.
-  const rows = masterRows(width)
-    .map((row) => row.filter((name) => !components || components[id]?.includes(name)))
-    .filter((row) => row.length > 0)
-  const { head, componentRow } = SPACING[density]
-  const room = Math.floor((layout.masterHead - head) / componentRow)
-  if (!layout.rows || rows.length <= room) return slotsOf(rows, width, SPACING[density])
-  const ranked = [...new Set([...(layout.faults?.[id] ?? []), ...rows.flat()])]
-  return slotsOf(wrap(ranked, [2], width - 2 * PADDING).slice(0, room), width, SPACING[density])
+  const ids = reported(layout, id)
+  if (!layout.hasMasterNames) return [ids]
+  return inColumns(ids, namedRows(MASTER, width)[0]!.length)
 }
 
-export function workerSlots(layout: StageLayout, id: string): ComponentSlots {
-  const isMaster = layout.workerMasters?.includes(id)
-  if (layout.tiers)
-    return new Map(
-      [...masterSlots(layout, id)].filter(([name]) => isMaster || !MASTER.includes(name)),
-    )
-  if (layout.workerComponentRows === 0) return new Map()
-  if (layout.components) return masterSlots(layout, id)
-  const { width } = layout.machines.get(id)!
-  const rows = layout.rows ? [WORKER_COMPONENTS] : workerRows(width)
-  return slotsOf(isMaster ? workerMasterRows(width, rows) : rows, width, SPACING[layout.density])
+export function workerRows(layout: StageLayout, id: string): ComponentRows {
+  if (layout.tiers) {
+    const isOwn = (name: ComponentId) =>
+      layout.workerMasters?.includes(id) || !MASTER.includes(name)
+    return tierOf(layout, id)!.rows.map((row) => row.filter(isOwn))
+  }
+  if (layout.workerComponentRows === 0) return []
+  return workerRowsAt(layout, id, layout.machines.get(id)!.width).slice(-layout.workerComponentRows)
 }
 
-function slotsOf(
-  rows: Rows,
-  cardWidth: number,
-  { head, componentRow }: Record<'head' | 'componentRow', number>,
-): ComponentSlots {
-  const slots = new Map<ComponentId, Rect>()
-  rows.forEach((ids, row) => {
-    let x = PADDING
-    const available = cardWidth - 2 * x - (ids.length - 1) * GAP
-    for (const id of ids) {
-      // Pairs are equally wide, so that they line up in columns.
-      const width = available * (ids.length === 2 ? 0.5 : widthOf([id]) / widthOf(ids))
-      slots.set(id, { x, y: head + row * componentRow, width, height: componentRow - GAP })
-      x += width + GAP
-    }
+export const masterSlots = (layout: StageLayout, id: string): ComponentSlots =>
+  slotsOf(layout, id, masterRows(layout, id), layout.magnification)
+
+export const workerSlots = (layout: StageLayout, id: string): ComponentSlots =>
+  slotsOf(layout, id, workerRows(layout, id), 1)
+
+function slotsOf(layout: StageLayout, id: string, rows: ComponentRows, m: number): ComponentSlots {
+  const card = layout.machines.get(id)!
+  const { head, componentRow } = SPACING[layout.density]
+  const { pitch = componentRow, traitLines = 0 } = tierOf(layout, id) ?? {}
+  const isBesideName = card.height / m < head + pitch
+  const left = isBesideName ? card.width / m / 2 : PADDING
+  const right = card.width / m - (isBesideName ? POWER_SIZE : PADDING)
+  const top = isBesideName ? GAP : head + traitLines * TRAIT_LINE
+  const slots = rows.flatMap((ids, row) => {
+    const step = (right - left + GAP) / ids.length
+    const size = { y: top + row * pitch, width: step - GAP, height: pitch - GAP }
+    return ids.map((name, column) => [name, { ...size, x: left + column * step }] as const)
   })
-  return slots
+  return new Map(slots)
 }
 
-/** Where a chip has its leader's tag: after its name, below the chip, or shortened after its name. */
-export type TagPosition = 'inside' | 'below' | 'brief'
-
-const TAG_WIDTH = 70
-const BRIEF_TAG_WIDTH = 22
-const WORD_WIDTH = 60
-
-/** Undefined if the chip has no room for a tag. `slot` is undefined for a chip in a line of text. */
-export function tagPosition(
-  layout: StageLayout,
-  { machine, component }: ComponentRef,
-  slot?: Rect,
-): TagPosition | undefined {
-  const card = layout.machines.get(machine)
-  if (!slot || !card) return 'brief'
-  const hasWord = tierOf(layout, machine)?.named.length && slot.width >= WORDED_WIDTH
-  const free = slot.width - widthOf([component]) - (hasWord ? WORD_WIDTH : 0)
-  if (free >= TAG_WIDTH) return 'inside'
-  const below = card.height / layout.magnification - slot.y - slot.height
-  if (below < SPACING[layout.density].componentRow) return 'below'
-  return free >= BRIEF_TAG_WIDTH ? 'brief' : undefined
-}
-
-const POWER_SIZE = 24
+const POWER_SIZE = 28
 
 /** Returns the rectangle of the power button of a card that is `m` times magnified. */
 export function powerRect(card: Rect, m: number): Rect {

@@ -1,106 +1,150 @@
-// Lays out the control plane: the top row, the masters and any dedicated etcd machines.
+// Lays out the top half, which tiles and rows share: the top row, the masters and any etcd machines.
+
 import type { Rect } from '../../base/rect'
-import { masterRows } from './component-slots'
+import { masterRowCount, NAMES_WIDTH_MIN, ONE_LINE_WIDTH_MIN } from './component-slots'
+import type { RowGeometry, Span } from './sizes'
 import {
-  CARD_WIDTH_MAX,
+  CARD_WIDTH_MIN,
+  EDGE_MARGIN,
   GAP,
+  LOW_HEIGHT,
   MARGIN,
   MASTER_LINE,
-  NARROW_CARD,
-  PLANE_MARGIN,
-  type RowGeometry,
+  middleOf,
+  PHONE_WIDTH,
   rowWidth,
   SPACING,
 } from './sizes'
 import type { StageInput } from './stage-layout'
-import { placeTopRow, type TopRow, WIRE_LENGTH } from './top-row'
+import type { TopRow } from './top-row'
+import { placeTopRow } from './top-row'
 
 interface ControlPlane extends TopRow {
-  /** The plane's band, which never holds the client. */
+  /** The tinted part of the cluster's shape. Its height is 0 if the masters are among the workers. */
   readonly control: Rect
+  readonly controlLabel: Rect
   readonly entranceBottom: number
   readonly curtain?: Rect
+  readonly hasMasterNames: boolean
   readonly masterHead: number
-  /** The bottom edge of the plane. */
-  readonly bottom: number
 }
 
-/** The gap above the band. */
-const BAND_GAP = 3
 /** The extra gap below the masters while the network is split. */
 export const SPLIT_GAP = 26
 /** The extra gap above several rows of masters, for the votes of the upper side. */
-const SPLIT_GAP_ABOVE = 10
-const ETCD_WIDTH_MIN = 104
-/** The height that a narrow etcd machine adds for its component. */
-const ETCD_SECOND_LINE = 24
+const SPLIT_GAP_ABOVE = 14
+const MASTER_WIDTH_MAX = 380
 /** The height that a card of folded masters adds for the names of their components. */
 const FOLDED_COMPONENTS = 24
-/** The width of the folded masters' count, without their leader. */
-const CURTAIN_WIDTH_MIN = 176
+const LABEL_LINE = 16
+/** The room beside the control plane for the wire from Visitors, which doesn't need the masters. */
+const BYPASS_WIDTH = 14
 
+/** `wantsNames` is false if the masters should have dots in place of their components' names. */
 export function placeControlPlane(
   input: StageInput,
-  row: RowGeometry,
-  masterColumns: number,
+  given: RowGeometry,
+  wantsNames: boolean,
 ): ControlPlane {
-  const { width, m, density } = row
   const { masters, etcd = [] } = input
-  const { padding, line, wireRow, head, componentRow } = SPACING[density]
-  const top = placeTopRow(input, { ...row, y: row.y + padding * m })
+  const { m, density, width } = given
+  const { padding, wireRow, head, componentRow } = SPACING[density]
+  const row = { ...given, ...chooseSpan(input, given, wantsNames) }
+  const top = placeTopRow({ ...input, hasEdge: true }, row)
   const machines = new Map(top.machines)
-  const inner = width - 2 * MARGIN
   let bottom = top.bottom
-  const placeGrid = (ids: readonly string[], columns: number, first: Omit<Rect, 'x'>) => {
-    const left = (width - rowWidth(columns, first.width)) / 2
+  const placeGrid = (ids: readonly string[], gap: number, height: number) => {
+    const { columns, cardWidth } = gridIn(row, ids.length)
+    const [left, y] = [middleOf(row) - rowWidth(columns, cardWidth) / 2, bottom + gap * m]
     ids.forEach((id, index) => {
-      const x = left + (index % columns) * (first.width + GAP)
-      const y = first.y + Math.floor(index / columns) * (first.height + GAP)
-      machines.set(id, { ...first, x, y })
-      bottom = y + first.height
+      const card = {
+        x: left + (index % columns) * (cardWidth + GAP),
+        y: y + Math.floor(index / columns) * (height * m + GAP),
+        width: cardWidth,
+        height: height * m,
+      }
+      machines.set(id, card)
+      bottom = card.y + card.height
     })
   }
-  const widthAt = (columns: number) => Math.min(CARD_WIDTH_MAX * m, (inner + GAP) / columns - GAP)
 
-  const curtain = input.hasCurtain ? placeCurtain(input, row, top) : undefined
-  if (curtain) bottom = Math.max(bottom, curtain.y + curtain.height)
-  const masterWidth = widthAt(masterColumns)
-  const componentRows = masterRows(masterWidth / m).slice(0, input.masterRowsMax).length
-  const masterHead = head + componentRows * componentRow + padding / 2
-  const votesGap = input.isSplit && masters.length > masterColumns ? SPLIT_GAP_ABOVE : 0
-  placeGrid(masters, masterColumns, {
-    y: bottom + (votesGap + (bottom > top.bottom ? GAP : wireRow)) * m,
-    width: masterWidth,
-    height: (masterHead + input.masterLines * MASTER_LINE) * m,
-  })
-  const columns = Math.min(etcd.length, Math.floor((inner + GAP) / (ETCD_WIDTH_MIN + GAP)))
-  placeGrid(etcd, columns, {
-    y: bottom + wireRow * m,
-    width: widthAt(columns),
-    height: (line + (widthAt(columns) / m < NARROW_CARD ? ETCD_SECOND_LINE : 0)) * m,
-  })
-  bottom += (padding + (input.isSplit ? SPLIT_GAP : 0)) * m
-  const { y, height } = top.controlLabel
-  const controlLabel = { ...top.controlLabel, height: Math.min(height, bottom - y - padding) }
-  const control = bandOf(input, width, { y: top.insideTop + BAND_GAP, bottom })
-  const entranceBottom = top.bottom
-  return { ...top, control, controlLabel, entranceBottom, machines, curtain, masterHead, bottom }
+  const curtain = input.hasCurtain ? placeCurtain(input, row, bottom) : undefined
+  if (curtain) bottom = curtain.y + curtain.height
+  const { columns, cardWidth } = gridIn(row, masters.length)
+  // Only a phone has the height for a column of names.
+  const hasMasterNames = wantsNames && (cardWidth / m >= NAMES_WIDTH_MIN || width < PHONE_WIDTH)
+  // A low stage has no line for a narrow master's dots.
+  const rows =
+    hasMasterNames || input.height >= LOW_HEIGHT ? masterRowCount(cardWidth / m, hasMasterNames) : 0
+  const masterHead = head + rows * componentRow + (rows && padding / 2)
+  const votesGap = input.isSplit && masters.length > columns ? SPLIT_GAP_ABOVE : 0
+  const labelGap =
+    row.left === MARGIN && !curtain && input.height >= LOW_HEIGHT ? SPACING.roomy.wireRow + 2 : 0
+  placeGrid(
+    masters,
+    Math.max(wireRow, labelGap) + votesGap,
+    masterHead + input.masterLines * MASTER_LINE,
+  )
+  placeGrid(etcd, wireRow, head)
+  const hasPlane = bottom > top.bottom || !!input.components
+  bottom += ((hasPlane ? padding : 0) + (input.isSplit ? SPLIT_GAP : 0)) * m
+
+  const right = input.hasTopVisitors ? row.right + GAP / 2 : width - EDGE_MARGIN
+  const height = hasPlane ? bottom - top.insideTop : 0
+  const control = { x: EDGE_MARGIN, y: bottom - height, width: right - EDGE_MARGIN, height }
+  return {
+    ...top,
+    control,
+    controlLabel: placeLabel(row, control, top),
+    entranceBottom: top.bottom,
+    machines,
+    curtain,
+    hasMasterNames,
+    masterHead,
+    bottom,
+  }
 }
 
-/** The wire from Visitors in the top row passes beside the band, because it doesn't need the masters. */
-function bandOf(input: StageInput, width: number, { y, bottom }: Record<'y' | 'bottom', number>) {
-  const margins = 2 * PLANE_MARGIN + (input.hasTopVisitors ? PLANE_MARGIN - 1 : 0)
-  return { x: PLANE_MARGIN, y, width: width - margins, height: bottom - y }
+/** The masters stand above the workers. If that is too narrow, they also take the columns beside them. */
+function chooseSpan(input: StageInput, row: RowGeometry, wantsNames: boolean): Span {
+  const right = row.width - MARGIN - (input.hasTopVisitors ? BYPASS_WIDTH : 0)
+  const spans = [
+    { left: row.left, right: Math.min(row.right, right) },
+    { left: row.left, right },
+    { left: MARGIN, right },
+  ]
+  const count = Math.max(input.masters.length, input.etcd?.length ?? 0)
+  const holding = (cardWidth: number) =>
+    spans.find(({ left, right }) => rowWidth(count, cardWidth * row.m) <= right - left)
+  const named = wantsNames ? holding(NAMES_WIDTH_MIN) : undefined
+  return named ?? holding(ONE_LINE_WIDTH_MIN) ?? holding(CARD_WIDTH_MIN) ?? spans.at(-1)!
 }
 
-/** Places the card of hosted or folded masters: below the top row, or at its end in the layout of rows. */
-function placeCurtain(input: StageInput, { width, m, density }: RowGeometry, top: TopRow): Rect {
+/** Spreads `count` cards evenly over as few lines as hold them. */
+function gridIn({ left, right, m }: RowGeometry, count: number) {
+  const most = Math.max(1, Math.floor((right - left + GAP) / (CARD_WIDTH_MIN * m + GAP)))
+  const columns = Math.ceil(count / Math.ceil(count / most)) || 1
+  return {
+    columns,
+    cardWidth: Math.min(MASTER_WIDTH_MAX * m, (right - left + GAP) / columns - GAP),
+  }
+}
+
+/** The plane's name has the left column or, if the masters need that, the line above them. */
+function placeLabel({ left, m }: RowGeometry, control: Rect, { apiDoor }: TopRow): Rect {
+  const doorLeft = apiDoor?.x ?? Number.POSITIVE_INFINITY
+  if (left === MARGIN) {
+    const width = Math.min(doorLeft, control.width) - MARGIN
+    return { x: MARGIN, y: control.y + m, width, height: LABEL_LINE * m }
+  }
+  const width = Math.min(left, doorLeft) - GAP - MARGIN
+  return { x: MARGIN, y: control.y, width, height: control.height }
+}
+
+/** Places the card that stands for hosted or folded masters. */
+function placeCurtain(input: StageInput, row: RowGeometry, top: number): Rect {
+  const { left, right, m, density } = row
   const { line, wireRow } = SPACING[density]
-  const isBrief = 'rows' in input
-  const x = Math.max(...[...top.machines.values()].map((one) => one.x + one.width)) + WIRE_LENGTH
-  const room = width - MARGIN - x
-  if (isBrief && !input.hasEdge && !top.provider && room >= CURTAIN_WIDTH_MIN)
-    return { x, y: top.insideTop - line, width: room, height: line }
-  const height = (line + (input.isFolded && !isBrief ? FOLDED_COMPONENTS : 0)) * m
-  return { x: MARGIN, y: top.bottom + wireRow * m, width: width - 2 * MARGIN, height }
+  const height = line + (input.isFolded && !('rows' in input) ? FOLDED_COMPONENTS : 0)
+  return { x: left, y: top + wireRow * m, width: right - left, height: height * m }
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Rect } from '../../base/rect'
 import type { Disk } from '../../kinds/storage/disks'
 import { placeDisks } from './disk-row'
-import { layOutStage } from './stage-layout'
+import { layOutTiles } from './tiles-layout'
 
 function place(workerCount: number, diskCount: number, width: number, height = 560) {
   const workers = Array.from({ length: workerCount }, (_, index) => `worker-${index + 1}`)
@@ -12,7 +12,7 @@ function place(workerCount: number, diskCount: number, width: number, height = 5
     node: index % 2 === 0 ? workers[index % workerCount] : undefined,
     tone: index === diskCount - 1 ? 'amber' : 'green',
   })) as Disk[]
-  const layout = layOutStage({
+  const layout = layOutTiles({
     width,
     height,
     clients: ['client'],

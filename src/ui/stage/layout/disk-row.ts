@@ -1,7 +1,7 @@
 // Lays out the disks: below the worker that has them, or else at the right end of the Service row.
 import type { Rect } from '../../base/rect'
 import type { Disk } from '../../kinds/storage/disks'
-import { CARD_PADDING, DISK_HEIGHT, gutterOf, SPACING } from './sizes'
+import { CARD_PADDING, DISK_HEIGHT, SPACING } from './sizes'
 import type { StageLayout } from './stage-layout'
 
 /** One disk, or the button that lists the disks that don't fit beside the others. */
@@ -58,9 +58,9 @@ export function placeDisks(
 function areaBelow(worker: string, { machines, hasDisks, density }: StageLayout): Rect | undefined {
   const card = machines.get(worker)
   if (!card || !hasDisks) return undefined
-  const width = card.width - gutterOf(card.width) - CARD_PADDING
+  const width = card.width - 2 * CARD_PADDING
   return {
-    x: card.x + gutterOf(card.width),
+    x: card.x + CARD_PADDING,
     y: card.y + card.height + SPACING[density].diskCable,
     width,
     height: SPACING[density].disk,

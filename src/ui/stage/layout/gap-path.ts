@@ -14,7 +14,7 @@ const LANE_SPACING = 3
  * that share a gap. Undefined if either machine is not on the stage.
  */
 export function gapPath(
-  { machines, width, waiting }: StageLayout,
+  { machines, width, workersTop, workerGrid, entranceBottom }: StageLayout,
   [from, to]: readonly [from: string, to: string],
   index: number,
 ): readonly Point[] | undefined {
@@ -25,7 +25,7 @@ export function gapPath(
   // Connect masters at their bottom edge and workers at their top edge. Endpoint wires use the
   // other sides.
   const end = (rect: typeof a): readonly [port: Point, level: number] => {
-    const isAbove = rect.y < waiting.y
+    const isAbove = rect.y < workersTop
     const y = isAbove ? rect.y + rect.height : rect.y
     const level = isAbove ? y + GAP / 2 : y - GAP / 2
     return [{ x: centre(rect).x + shift * 4, y }, level + shift]
@@ -35,7 +35,11 @@ export function gapPath(
   const first = { x: start.x, y: out }
   const last = { x: finish.x, y: back }
   if (Math.abs(out - back) < 1) return [start, first, last, finish]
-  const isLeft = start.x + finish.x < width
-  const edge = (isLeft ? MARGIN / 2 : width - MARGIN / 2) + shift
+  // The left column is in the way if the masters reach across it.
+  const left = workerGrid.lefts[0] ?? MARGIN
+  const isLeft =
+    start.x + finish.x < width + left &&
+    [...machines.values()].every(({ x, y }) => x >= left || y < entranceBottom)
+  const edge = (isLeft ? left - GAP / 2 : width - MARGIN + GAP / 2) + shift
   return [start, first, { x: edge, y: out }, { x: edge, y: back }, last, finish]
 }

@@ -1,24 +1,26 @@
 import { centre, type Point, type Rect } from '../../base/rect'
 import { GAP, SPACING } from './sizes'
 import type { StageLayout } from './stage-layout'
-import { CHAIN_GAP } from './workload-row'
+import { STRIP_GAP } from './workload-cards'
 
-const CLEARANCE = CHAIN_GAP / 2
+const CLEARANCE = STRIP_GAP / 2
 /** The width of a card's round corner, where no line starts. */
 const CORNER = 12
-const BELOW_CHIPS = 3
-/** The lines end at a rail just below the control plane. */
-export const BELOW_CONTROL = 5
+const ABOVE_WORKERS = 3
+
+/** Returns the y coordinate of the rail below the control plane, at which the lines end. */
+export const railOf = ({ control, density }: StageLayout): number =>
+  control.y + control.height + SPACING[density].lane / 2
 
 /**
  * Routes a worker's heartbeat from its card up to the control plane, through the nearest gap between
  * the workloads' chips. From a lower row, the line passes beside the cards above.
  */
 export function heartbeatPath(layout: StageLayout, card: Rect): readonly Point[] {
-  const { chipSlots, control, workersTop, workerGrid } = layout
+  const { chipSlots, workersTop, workerGrid } = layout
   const isInFirstRow = card.y < workerGrid.bottoms[0]!
   const right = card.x + card.width
-  const preferred = isInFirstRow ? centre(card).x : right + GAP / 3
+  const preferred = isInFirstRow ? centre(card).x : right + GAP / 2
   const isFree = (x: number) =>
     chipSlots.every((slot) => Math.abs(x - centre(slot).x) > slot.width / 2 + CLEARANCE - 1)
   const x = [
@@ -27,10 +29,10 @@ export function heartbeatPath(layout: StageLayout, card: Rect): readonly Point[]
   ]
     .filter(isFree)
     .reduce((best, one) => (Math.abs(one - preferred) < Math.abs(best - preferred) ? one : best))
-  const end = { x, y: control.y + control.height + BELOW_CONTROL }
+  const end = { x, y: railOf(layout) }
   if (isInFirstRow && Math.abs(x - preferred) <= card.width / 2 - CORNER)
     return [{ x, y: card.y }, end]
-  const level = workersTop - SPACING[layout.density].aboveWorkers + BELOW_CHIPS
+  const level = Math.max(end.y, workersTop - ABOVE_WORKERS)
   const above = isInFirstRow ? level : card.y - GAP / 2
   const start = Math.min(preferred, right - 2 * CORNER)
   return [

@@ -15,6 +15,17 @@ export function roundedPath(points: readonly Point[]): string {
   return commands.join('')
 }
 
+const CURVE_SEGMENTS = 14
+
+/** Returns the corners of an S-shaped curve that leaves and arrives vertically. */
+export function curveBetween(from: Point, to: Point): readonly Point[] {
+  return Array.from({ length: CURVE_SEGMENTS + 1 }, (_, index) => {
+    const t = index / CURVE_SEGMENTS
+    const [across, along] = [t * t * (3 - 2 * t), t * (1.5 - 1.5 * t + t * t)]
+    return { x: from.x + (to.x - from.x) * across, y: from.y + (to.y - from.y) * along }
+  })
+}
+
 const format = ({ x, y }: Point) => `${Math.round(x * 10) / 10},${Math.round(y * 10) / 10}`
 
 /** Returns the point at `length` from `from`, in the direction of `to`. */

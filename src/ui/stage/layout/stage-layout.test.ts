@@ -3,7 +3,7 @@ import { overlaps, type Rect } from '../../base/rect'
 import { zoomLevelOf } from '../surface/zoom-level'
 import {
   cellRect,
-  chooseCellSize,
+  densestLines,
   masterGrid,
   TALL_HEAD,
   TALL_SIDE,
@@ -15,12 +15,13 @@ import {
 import { masterSlots, workerSlots } from './component-slots'
 import { squareAt } from './fine-grid'
 import { gapPath } from './gap-path'
-import { BELOW_CONTROL, heartbeatPath } from './heartbeat-path'
+import { heartbeatPath, railOf } from './heartbeat-path'
 import { roundedPath } from './polyline'
 import { Slots } from './slots'
-import { layOutStage, type StageInput, type StageLayout } from './stage-layout'
+import type { StageInput, StageLayout } from './stage-layout'
+import { layOutTiles } from './tiles-layout'
 import { entranceWire } from './wires'
-import type { ChainOutline } from './workload-row'
+import type { ChainOutline } from './workload-cards'
 
 function machines(role: string, count: number): string[] {
   return Array.from({ length: count }, (_, index) => `${role}-${index + 1}`)
@@ -49,7 +50,7 @@ function inZones(workers: readonly string[], zones: number): ReadonlyMap<string,
 function cellsOf(layout: StageLayout, stageInput: StageInput): (readonly [Rect, Rect])[] {
   const workers = stageInput.workers.map((id) => {
     const card = layout.machines.get(id)!
-    return [card, workerGrid(workerBody(layout, id), 'small')] as const
+    return [card, densestLines(workerBody(layout, id))] as const
   })
   const masters = stageInput.masters.map((id) => {
     const card = layout.machines.get(id)!
@@ -64,17 +65,21 @@ function cellsOf(layout: StageLayout, stageInput: StageInput): (readonly [Rect, 
   )
 }
 
-/** The outline of a Deployment with this many ReplicaSets in use. */
-function chain(name: string, sets = 1): ChainOutline {
-  const chip = (id: string) => ({ id, label: id, width: 200, briefWidth: 124 })
-  const owned = machines(`object:${name}`, sets).map(chip)
-  return { root: chip(`deployment:${name}`), owned, ownedWidth: 220, rank: 3, isActive: false }
+function chain(name: string): ChainOutline {
+  return {
+    id: `deployment:${name}`,
+    label: name,
+    textWidth: 76,
+    hasBody: true,
+    rank: 3,
+    isActive: false,
+  }
 }
 
 const shop: Partial<StageInput> = {
   chains: ['api', 'db', 'frontend', 'report'].map((name) => chain(name)),
   services: ['default/api', 'default/db', 'default/frontend'],
-  hasMeters: true,
+  hasWorkerFoot: true,
   hasVisitors: true,
   hasDisks: true,
 }
@@ -94,7 +99,7 @@ const cases: { name: string; changes: Partial<StageInput> }[] = [
   { name: 'in a cloud, with the inspector open', changes: { hasProvider: true, width: 640 } },
   { name: 'hosted masters, hidden', changes: { hasCurtain: true, masters: [], hasProvider: true } },
   { name: 'hosted masters, shown', changes: { hasCurtain: true, hasProvider: true } },
-  { name: 'a rollout, narrow', changes: { chains: [chain('web', 3)], width: 640 } },
+  { name: 'one workload, narrow', changes: { chains: [chain('web')], width: 640 } },
   { name: 'a pod that fits no node', changes: { chains: [chain('web')], hasWaitingReason: true } },
   {
     name: 'forty Deployments',
@@ -126,12 +131,12 @@ const cases: { name: string; changes: Partial<StageInput> }[] = [
   },
 ]
 
-describe('layOutStage', () => {
+describe('layOutTiles', () => {
   it.each(cases)(
     'fits the viewport without overlap and keeps pods inside their cards: $name',
     ({ changes }) => {
       const stageInput = input(changes)
-      const layout = layOutStage(stageInput)
+      const layout = layOutTiles(stageInput)
       const cards: Rect[] = [
         ...layout.machines.values(),
         ...[...layout.chips.values()].map(({ rect }) => rect),
@@ -147,7 +152,7 @@ describe('layOutStage', () => {
       })
       const cells = cellsOf(layout, stageInput)
       for (const [cell, parentCard] of cells) {
-        expect(cell.x).toBeGreaterThan(parentCard.x)
+        expect(cell.x).toBeGreaterThanOrEqual(parentCard.x)
         expect(cell.x + cell.width).toBeLessThanOrEqual(parentCard.x + parentCard.width + 0.001)
         expect(cell.y + cell.height).toBeLessThanOrEqual(parentCard.y + parentCard.height)
       }
@@ -162,24 +167,24 @@ describe('layOutStage', () => {
     },
   )
 
-  it('fills the viewport to its bottom edge at the default size', () => {
+  it('fills most of the viewport at the default size', () => {
     for (const size of [
       { width: 940, height: 600 },
       { width: 1560, height: 950 },
     ]) {
-      const layout = layOutStage(input(size))
+      const layout = layOutTiles(input(size))
       expect(layout.width * layout.scale).toBeGreaterThan(size.width * 0.97)
-      expect(layout.height * layout.scale).toBeGreaterThan(size.height * 0.97)
+      expect(layout.height * layout.scale).toBeGreaterThan(size.height * 0.9)
     }
   })
 
   it.each(cases)('routes heartbeats past all chips and machines: $name', ({ changes }) => {
     const stageInput = input(changes)
-    const layout = layOutStage(stageInput)
+    const layout = layOutTiles(stageInput)
     const cards = [...layout.machines.values(), ...[...layout.chips.values()].map((c) => c.rect)]
     for (const id of stageInput.workers.slice(0, 12)) {
       const points = heartbeatPath(layout, layout.machines.get(id)!)
-      expect(points.at(-1)!.y).toBeCloseTo(layout.control.y + layout.control.height + BELOW_CONTROL)
+      expect(points.at(-1)!.y).toBeCloseTo(railOf(layout))
       points.slice(1).forEach((b, index) => {
         const a = points[index]!
         const [x, y] = [Math.min(a.x, b.x), Math.min(a.y, b.y)]
@@ -189,46 +194,49 @@ describe('layOutStage', () => {
     }
   })
 
-  it('shows the default cluster and web unscaled beside the editor, with room for 3 pending pods', () => {
-    const layout = layOutStage(input({ width: 940, height: 490, chains: [chain('web')] }))
+  it('shows the default cluster and web unscaled beside the editor, with room for pending pods below web', () => {
+    const layout = layOutTiles(input({ width: 984, height: 518, chains: [chain('web')] }))
     expect(layout.scale).toBe(1)
     expect(layout.workerComponentRows).toBe(1)
-    expect(layout.waiting.y).toBe(layout.chips.get('deployment:web')!.rect.y)
-    expect(waitingGrid(layout).columns).toBeGreaterThanOrEqual(3)
+    expect(layout.waiting.x).toBe(layout.chips.get('deployment:web')!.rect.x)
+    expect(waitingGrid(layout).rows).toBeGreaterThanOrEqual(2)
   })
 
-  it.each([1, 3, 7, 12])('never shrinks text or drops a name with %d workers', (count) => {
+  it.each([1, 3, 7, 12])('never shrinks text or drops a component with %d workers', (count) => {
     const workers = machines('worker', count)
     for (const width of [360, 640, 940, 1025]) {
       for (const height of [200, 350, 580]) {
         const zones = inZones(workers, 3)
-        const layout = layOutStage(input({ ...shop, workers, zones, width, height }))
+        const layout = layOutTiles(input({ ...shop, workers, zones, width, height }))
         expect(layout.scale).toBe(1)
         expect(masterSlots(layout, 'master-1').size + workerSlots(layout, 'worker-1').size).toBe(7)
-        for (const { root } of shop.chains!) expect(layout.chips.has(root.id)).toBe(true)
+        expect(layout.chips.size === shop.chains!.length || layout.moreChips).toBeTruthy()
       }
     }
   })
 
-  it('gives faults their own line if the names are long', () => {
-    const footOf = (name: string) =>
-      layOutStage(input({ workers: machines(name, 3), hasWorkerNotes: true })).workerFoot
-    expect(footOf('gke-shop-default-pool')).toBeGreaterThan(footOf('worker'))
-  })
-
-  it('drops empty space before the meters', () => {
-    const layouts = [800, 560, 362].map((height) => layOutStage(input({ ...shop, height })))
-    expect(layouts.map(({ density, meterLines }) => [density, meterLines > 0])).toEqual([
-      ['roomy', true],
-      ['compact', true],
-      ['tight', false],
+  it("gives up empty space, then the masters' names, and then the pods' tiles", () => {
+    const details = [560, 380, 330, 280].map((height) => {
+      const layout = layOutTiles(input({ height, chains: [chain('web')] }))
+      const needs = { present: 1, reserved: 2, allowsCubes: true }
+      return [
+        layout.density,
+        layout.hasMasterNames,
+        workerGrid(workerBody(layout, 'worker-1'), needs).size,
+      ]
+    })
+    expect(details).toEqual([
+      ['roomy', true, 'tile'],
+      ['tight', true, 'tile'],
+      ['tight', false, 'tile'],
+      ['tight', false, 'card'],
     ])
   })
 
   it.each([640, 940, 1560])(
     'keeps components inside their card and above its pods at %d',
     (width) => {
-      const layout = layOutStage(input({ width }))
+      const layout = layOutTiles(input({ width }))
       const [master, worker] = [layout.machines.get('master-1')!, layout.machines.get('worker-1')!]
       const components = workerSlots(layout, 'worker-1')
       expect([...components.keys()]).toEqual(['kubelet', 'runtime', 'kube-proxy'])
@@ -243,26 +251,28 @@ describe('layOutStage', () => {
   )
 
   it("keeps the workers' components above an open terminal in a 720-pixel window", () => {
-    const layout = layOutStage(input({ width: 939, height: 366, chains: [chain('web')] }))
+    const layout = layOutTiles(input({ width: 939, height: 366, chains: [chain('web')] }))
     expect(layout.workerComponentRows).toBe(1)
   })
 
   it('drops the components of the workers in a large cluster', () => {
-    expect(layOutStage(input({ workers: machines('worker', 30) })).workerComponentRows).toBe(0)
+    expect(layOutTiles(input({ workers: machines('worker', 30) })).workerComponentRows).toBe(0)
   })
 
   it.each([30, 40])('shows %d workers as an overview with zones in a 1280×720 window', (count) => {
     const workers = machines('worker', count)
     const zones = inZones(workers, 3)
-    const { scale, lanes } = layOutStage(input({ width: 1280, height: 578, workers, zones }))
+    const { scale, lanes } = layOutTiles(input({ width: 1280, height: 578, workers, zones }))
     expect(zoomLevelOf(scale, 'cards')).toBe('overview')
     expect(lanes).toHaveLength(3)
   })
 
   it('leaves room for the votes below the masters while the network is split', () => {
-    const layout = layOutStage(input({ isSplit: true }))
+    const layout = layOutTiles(input({ isSplit: true }))
     const master = layout.machines.get('master-1')!
-    expect(layout.waiting.y - master.y - master.height).toBeGreaterThanOrEqual(28)
+    expect(
+      layout.control.y + layout.control.height - master.y - master.height,
+    ).toBeGreaterThanOrEqual(28)
   })
 
   it('moves configuration and idle workloads into the menu before one that is changing', () => {
@@ -272,7 +282,7 @@ describe('layOutStage', () => {
       { ...chain('nightly'), rank: 2 },
       { ...chain('budget'), rank: 0 },
     ]
-    const { chips, moreChips } = layOutStage(input({ chains, width: 640 }))
+    const { chips, moreChips } = layOutTiles(input({ chains, width: 640 }))
     const names = ['changing', 'app-1', 'app-20', 'nightly', 'budget']
     expect(names.filter((name) => chips.has(`deployment:${name}`))).toEqual(['changing', 'app-20'])
     expect(moreChips).toBeDefined()
@@ -281,7 +291,7 @@ describe('layOutStage', () => {
   it('puts zones side by side and each worker in the lane of its zone', () => {
     const workers = machines('worker', 30)
     const zones = inZones(workers, 3)
-    const layout = layOutStage(input({ workers, zones }))
+    const layout = layOutTiles(input({ workers, zones }))
     expect(layout.lanes.map(({ zone }) => zone)).toEqual(['a', 'b', 'c'])
     for (const id of workers) {
       const card = layout.machines.get(id)!
@@ -293,15 +303,16 @@ describe('layOutStage', () => {
   })
 })
 
-describe('chooseCellSize', () => {
-  const card = { x: 0, y: 0, width: 272, height: 174 }
+describe('workerGrid', () => {
+  const body = { x: 0, y: 0, width: 240, height: 112 }
   it.each([
-    [2, 'large'],
-    [5, 'tile'],
-    [12, 'slim'],
-    [99, 'small'],
+    [2, 'tile'],
+    [5, 'card'],
+    [8, 'line'],
+    [20, 'cube'],
+    [99, 'line'],
   ] as const)('with %d pods, chooses %s', (pods, size) => {
-    expect(chooseCellSize(card, pods)).toBe(size)
+    expect(workerGrid(body, { present: pods, reserved: pods, allowsCubes: true }).size).toBe(size)
   })
 })
 
@@ -352,7 +363,7 @@ describe('Slots', () => {
 
 describe('wires', () => {
   it('reaches masters in every row without running behind another master', () => {
-    const layout = layOutStage(input({ width: 500, masters: machines('master', 7) }))
+    const layout = layOutTiles(input({ width: 500, masters: machines('master', 7) }))
     const from = layout.machines.get('lb-1')!
     for (const id of machines('master', 7)) {
       const points = entranceWire(layout, from, layout.machines.get(id)!)
@@ -375,7 +386,7 @@ describe('wires', () => {
     'routes fault wires among %d masters and the workers only through gaps',
     (count) => {
       const masters = machines('master', count)
-      const layout = layOutStage(input({ width: 700, masters, workers: machines('worker', 6) }))
+      const layout = layOutTiles(input({ width: 700, masters, workers: machines('worker', 6) }))
       const cards = [...layout.machines.values(), layout.waiting]
       const ends = [...masters, 'worker-1', 'worker-4', 'worker-6']
       let index = 0

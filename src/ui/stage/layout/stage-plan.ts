@@ -1,71 +1,66 @@
-// Chooses the density, the scale and the column counts of the machines arrangement. The choice
-// ignores rollouts, pending pods, load and the pods on workers, so that none of them changes it.
-import { bodyHeightFor } from './cell-grid'
-import { masterRows, workerMasterRows, workerRows } from './component-slots'
+// Chooses the density, the scale and the column counts of the tiles. The choice ignores rollouts,
+// pending pods, load and the pods on workers, so that none of them changes it.
+
+import { NAMES_WIDTH_MIN, workerRowsAt } from './component-slots'
 import { placeControlPlane } from './control-plane'
-import { serviceRowHeight } from './service-row'
-import { type Density, MARGIN, NOTE_LINE, PHONE_WIDTH, rowWidth, SLIM_CARD, SPACING } from './sizes'
+import { placeTraffic } from './service-row'
+import type { Density, RowGeometry } from './sizes'
+import { CARD_WIDTH_MIN, GAP, heightOfLines, MARGIN, PHONE_WIDTH, SPACING } from './sizes'
 import type { StageInput } from './stage-layout'
-import {
-  stageWidthFor,
-  type WorkerShape,
-  workerGaps,
-  workerWidthAt,
-  zoneLanes,
-} from './worker-area'
-import { steadyRowHeight } from './workload-row'
+import type { WorkerShape } from './worker-area'
+import { workerGaps, workerWidthAt, zoneLanes } from './worker-area'
+import { columnWidthOf, placeStrip } from './workload-cards'
 
 /** How much the cards show. */
 interface Detail {
   readonly density: Density
   readonly cardWidthMin: number
-  /** The number of pods that a worker's card must hold without stacks. */
-  readonly pods: number
-  readonly hasRoomForMeters: boolean
-  readonly hasWorkerComponents: boolean
+  /** The least height of a worker's pods. */
+  readonly bodyHeight: number
+  readonly hasMasterNames: boolean
+  /** False if a worker has no line for its components. Its status then stands in its foot. */
+  readonly hasComponents: boolean
 }
 
 export interface StagePlan extends Detail {
   readonly scale: number
   readonly magnification: number
-  readonly masterColumns: number
   readonly workers: WorkerShape
 }
 
 const ROOMY: Detail = {
   density: 'roomy',
-  cardWidthMin: 190,
-  pods: 8,
-  hasRoomForMeters: true,
-  hasWorkerComponents: true,
+  cardWidthMin: NAMES_WIDTH_MIN,
+  bodyHeight: 92,
+  hasMasterNames: true,
+  hasComponents: true,
 }
-const TIGHT: Detail = { ...ROOMY, density: 'tight', pods: 3, hasRoomForMeters: false }
-const NARROW: Detail = { ...TIGHT, cardWidthMin: 102 }
-/** A small cluster gets the first of these that fits: it loses empty space, then meters. */
+const TIGHT: Detail = { ...ROOMY, density: 'tight', bodyHeight: 74 }
+const NARROW = { cardWidthMin: CARD_WIDTH_MIN }
+const DOTS: Detail = { ...TIGHT, hasMasterNames: false }
+/**
+ * A small cluster gets the first of these that fits. It loses empty space, then the workers'
+ * components, which a narrow card hides, then the masters' components, and then the pods' tiles.
+ */
 const DETAILS: readonly Detail[] = [
   ROOMY,
-  { ...ROOMY, density: 'compact', pods: 6 },
-  { ...ROOMY, density: 'compact', pods: 3 },
-  { ...TIGHT, hasRoomForMeters: true },
   TIGHT,
-]
-/** Presenter mode, and a stage that folds the masters, finally drop the workers' components. */
-const BARE: Detail = { ...NARROW, hasWorkerComponents: false }
-const FOLDED_DETAILS: readonly Detail[] = [
-  ...DETAILS,
-  { ...TIGHT, hasWorkerComponents: false },
-  NARROW,
-  BARE,
+  { ...ROOMY, ...NARROW },
+  { ...TIGHT, ...NARROW },
+  DOTS,
+  { ...DOTS, ...NARROW },
+  { ...DOTS, ...NARROW, bodyHeight: heightOfLines(2) },
+  { ...DOTS, ...NARROW, bodyHeight: heightOfLines(1) },
 ]
 /** A large cluster is scaled to fit. If that makes it an overview, its cards are for zooming in. */
-const LARGE: Detail = { ...ROOMY, density: 'compact', pods: 2, hasWorkerComponents: false }
-const OVERVIEW: Detail = { ...LARGE, cardWidthMin: 232, pods: 6 }
+const LARGE: Detail = { ...TIGHT, bodyHeight: heightOfLines(2), hasComponents: false }
+const OVERVIEW: Detail = { ...LARGE, cardWidthMin: 232, bodyHeight: heightOfLines(3) }
 
 /** Up to this many workers, text is never scaled down. The stage scrolls instead. */
 export const SMALL_WORKERS_MAX = 12
 /** A viewport larger than the comfortable size enlarges the stage, by one of these factors. */
-const SCALES = [1.4, 1.3, 1.2, 1.1, 1]
-const COMFORT = { width: 900, height: 640 }
+const SCALES = [1.5, 1.4, 1.3, 1.2, 1.1, 1]
+const COMFORT = { width: 900, height: 510 }
 /** Below this scale, the stage is an overview. */
 const READABLE_SCALE = 0.7
 /** More workers are an overview unless their cards fit at nearly full size. */
@@ -76,39 +71,24 @@ const MAGNIFIED_SCALES = [0.8, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2]
 const MAGNIFIED_SHARE_MAX = 0.4
 /** The height that the overview needs for a worker's name. */
 const OVERVIEW_HEAD = 44
-/** The width of a card that holds both meters in one line. */
-export const METER_LINE_WIDTH = 240
-/** `SLIM_CARD` allows for a name of this length. Each further letter takes room from the badges. */
-const SHORT_NAME_LENGTH = 9
-const LETTER_WIDTH = 8
-/** The width that the workers give up for Add worker, which also uses some of the stage's margin. */
-const ADD_WORKER_ROOM = 32
-/** With the line of its meters, a wide card has room for two rows of tiles. */
-const WIDE_BODY_HEIGHT_MIN = 76
 const SCALE_STEP = 1 / 512
 /** Zones get lanes only if the stage keeps this fraction of the scale that it has without them. */
 const LANES_MIN_SCALE_RATIO = 0.75
 
-export function planStage(input: StageInput): StagePlan {
-  return input.workers.length > SMALL_WORKERS_MAX ? planLarge(input) : planSmall(input)
+/** `scaleMax` limits how much a large viewport enlarges the stage. */
+export function planStage(input: StageInput, scaleMax: number): StagePlan {
+  return input.workers.length > SMALL_WORKERS_MAX ? planLarge(input) : planSmall(input, scaleMax)
 }
 
-function planSmall(input: StageInput): StagePlan {
-  const { width, height, presenterScaleMin } = input
-  const comfort = Math.max(1, Math.min(width / COMFORT.width, height / COMFORT.height))
-  const scales = SCALES.filter((scale) => scale <= comfort)
-  const details = input.isFolded ? FOLDED_DETAILS : [...DETAILS, NARROW]
-  const choices = details.flatMap((detail) => scales.map((scale) => ({ ...detail, scale })))
-  if (presenterScaleMin !== undefined) {
-    const smaller = [(1 + presenterScaleMin) / 2, presenterScaleMin]
-    choices.push(...smaller.map((scale) => ({ ...NARROW, scale })))
-    choices.push({ ...BARE, scale: presenterScaleMin })
-  }
+function planSmall(input: StageInput, scaleMax: number): StagePlan {
+  const { width, height } = input
+  const comfort = Math.min(width / COMFORT.width, height / COMFORT.height, scaleMax)
+  const scales = SCALES.filter((scale) => scale <= Math.max(1, comfort))
   const laneSets = laneChoices(input)
-  const plans = choices
-    .flatMap((choice) =>
-      laneSets.map((lanes) => widestPlan(input, { ...choice, magnification: 1 }, lanes)),
-    )
+  // A phone keeps its workers side by side.
+  const plans = DETAILS.map((detail) => (width < PHONE_WIDTH ? { ...detail, ...NARROW } : detail))
+    .flatMap((detail) => scales.map((scale) => ({ ...detail, scale, magnification: 1 })))
+    .flatMap((choice) => laneSets.map((lanes) => widestPlan(input, choice, lanes)))
     .filter((plan) => plan.workers.lanes.length === 1 || fitsWidth(input, plan))
   return (
     plans.find((plan) => screenHeight(input, plan) <= height) ??
@@ -121,7 +101,7 @@ function planLarge(input: StageInput): StagePlan {
   const scaleMin = input.workers.length > MANY_WORKERS ? MANY_CARDS_SCALE : READABLE_SCALE
   if (!input.isCrowded && plan.scale >= scaleMin) return plan
   const rowsScale = MAGNIFIED_SCALES.find((scale) => {
-    const rows = widestPlan(input, { ...plan, scale }, plan.workers.lanes)
+    const rows = { ...plan, scale }
     return heightWithoutWorkers(input, rows) * scale <= input.height * MAGNIFIED_SHARE_MAX
   })
   return scaledToFit(input, OVERVIEW, rowsScale ?? 0)
@@ -145,30 +125,30 @@ function scaledToFit(input: StageInput, detail: Detail, rowsScale: number): Stag
   return plans.find(({ scale }) => scale >= plans.at(-1)!.scale * LANES_MIN_SCALE_RATIO)!
 }
 
-/** Completes a plan with the most columns of masters and workers that fit, or else with one. */
-function widestPlan(
-  input: StageInput,
-  choice: Omit<StagePlan, 'masterColumns' | 'workers'>,
-  lanes: WorkerShape['lanes'],
-): StagePlan {
-  const { scale, cardWidthMin, magnification } = choice
-  const fits = (columns: number) =>
-    (rowWidth(columns, cardWidthMin * magnification) + 2 * MARGIN) * scale <= input.width
-  const masterColumns = evenColumns(input.masters.length).find(fits) ?? 1
+type Choice = Omit<StagePlan, 'workers'>
+
+/** Completes a plan with the most columns of workers that fit, or else with one. */
+function widestPlan(input: StageInput, choice: Choice, lanes: WorkerShape['lanes']): StagePlan {
   const isWide = input.workers.length === 1 && input.balancers.length === 0 && !input.components
-  const plans = shapesOf(lanes).map((shape) => ({
-    ...choice,
-    masterColumns,
-    workers: { ...shape, isWide },
-  }))
-  return plans.find((plan) => fitsWidth(input, plan)) ?? plans.at(-1)!
+  const row = rowOf(input, choice)
+  const shapes = shapesOf(lanes).map((shape) => ({ ...shape, isWide }))
+  const fitting = shapes.find((shape) => workerWidthAt(shape, row) >= choice.cardWidthMin)
+  return { ...choice, workers: fitting ?? shapes.at(-1)! }
 }
 
-const fitsWidth = ({ width }: StageInput, plan: StagePlan): boolean =>
-  stageWidthFor(plan.workers, plan.cardWidthMin) * plan.scale <= width
+/** Returns the row of the machines, which lies right of the left column if the stage has one. */
+export function rowOf(input: StageInput, plan: Choice, y = 0): RowGeometry {
+  const { scale, magnification: m, density } = plan
+  const width = input.width / scale
+  const column = input.width < PHONE_WIDTH ? 0 : columnWidthOf(input.chains ?? [], width / m) + GAP
+  return { width, left: MARGIN + column * m, right: width - MARGIN, y, m, density }
+}
+
+const fitsWidth = (input: StageInput, plan: StagePlan): boolean =>
+  workerWidthAt(plan.workers, rowOf(input, plan)) >= plan.cardWidthMin
 
 /** Returns the least height that a plan needs, in the viewport's pixels. */
-export const screenHeight = (input: StageInput, plan: StagePlan): number =>
+const screenHeight = (input: StageInput, plan: StagePlan): number =>
   (heightWithoutWorkers(input, plan) + workersHeight(input, plan)) * plan.scale
 
 function laneChoices({ workers, zones }: StageInput): readonly WorkerShape['lanes'][] {
@@ -178,75 +158,44 @@ function laneChoices({ workers, zones }: StageInput): readonly WorkerShape['lane
 
 export function shapesOf(lanes: WorkerShape['lanes']): readonly WorkerShape[] {
   const count = Math.max(1, ...lanes.map(([, workers]) => workers.length))
-  return evenColumns(count).map((columns) => ({ lanes, columns, rows: Math.ceil(count / columns) }))
+  // A count is skipped if fewer columns would need the same number of rows.
+  return Array.from({ length: count }, (_, index) => count - index)
+    .map((columns) => ({ lanes, columns, rows: Math.ceil(count / columns) }))
+    .filter(({ columns, rows }) => Math.ceil(count / rows) === columns)
 }
 
-/**
- * Returns the useful column counts for `count` cards, largest first. Skips a count if fewer columns
- * would need the same number of rows.
- */
-function evenColumns(count: number): readonly number[] {
-  const all = Array.from({ length: count }, (_, index) => count - index)
-  return all.filter((columns) => Math.ceil(count / Math.ceil(count / columns)) === columns)
+/** Returns the number of lines that the workers keep for their components or their status. */
+export function componentRowCount(input: StageInput, cardWidth: number): number {
+  return Math.max(1, ...input.workers.map((id) => workerRowsAt(input, id, cardWidth).length))
 }
 
 /** Returns the sizes of a worker's card that don't depend on its height. */
 export function workerSizes(input: StageInput, plan: StagePlan) {
-  const { components, workers } = input
   const { head, componentRow, disk, diskCable } = SPACING[plan.density]
-  const width = workerWidthAt(plan.workers, input.width / plan.scale)
-  const hasComponents =
-    plan.hasWorkerComponents && (!components || workers.some((id) => components[id]?.length))
-  const rowsOf = components ? masterRows : input.workerMasters ? workerMasterRows : workerRows
-  const componentRows = hasComponents ? rowsOf(width).length : 0
-  const diskRow = input.hasDisks ? diskCable + disk : 0
-  const hasOneMeterLine = plan.density !== 'roomy' && width >= METER_LINE_WIDTH
-  const meterLines = plan.hasRoomForMeters ? (hasOneMeterLine ? 1 : 2) : 0
-  const nameLine =
-    plan.scale < READABLE_SCALE && workers.length > SMALL_WORKERS_MAX ? OVERVIEW_HEAD : head + 1
-  const letters = Math.max(SHORT_NAME_LENGTH, ...workers.map(({ length }) => length))
-  const hasSlimWorkers = width - (letters - SHORT_NAME_LENGTH) * LETTER_WIDTH < SLIM_CARD
-  // A small cluster keeps room for a fault's badges, so that a fault moves no pod.
-  const hasNotes = hasSlimWorkers && (input.hasWorkerNotes || workers.length <= SMALL_WORKERS_MAX)
+  const width = workerWidthAt(plan.workers, rowOf(input, plan))
+  const componentRows = plan.hasComponents ? componentRowCount(input, width) : 0
+  const nameLine = plan.scale < READABLE_SCALE ? OVERVIEW_HEAD : head + 2
   return {
-    width,
-    hasSlimWorkers,
-    noteLines: hasNotes ? (plan.density === 'tight' ? 1 : 2) : 0,
     componentRows,
-    meterLines,
     head: nameLine + componentRows * componentRow,
-    diskRow,
+    diskRow: input.hasDisks ? diskCable + disk : 0,
   }
 }
 
-/** Returns the input with room for Add worker, unless the workers' cards would then lose detail. */
-export function besideAddWorker(input: StageInput, plan: StagePlan): StageInput {
-  const narrower = { ...input, width: input.width - ADD_WORKER_ROOM * plan.scale }
-  const isFree =
-    fitsWidth(narrower, plan) &&
-    workersHeight(narrower, plan) <= workersHeight(input, plan) &&
-    workerSizes(narrower, plan).hasSlimWorkers === workerSizes(input, plan).hasSlimWorkers
-  return input.canAddWorker && input.width >= PHONE_WIDTH && isFree ? narrower : input
-}
-
 function workersHeight(input: StageInput, plan: StagePlan): number {
-  const { width, head, diskRow, meterLines, noteLines } = workerSizes(
-    { ...input, hasWorkerNotes: false },
-    plan,
-  )
-  const foot = SPACING[plan.density].padding + Math.max(meterLines, noteLines) * NOTE_LINE
-  const bodyMin = plan.workers.isWide ? WIDE_BODY_HEIGHT_MIN : 0
-  const row = head + Math.max(bodyMin, bodyHeightFor(plan.pods, width)) + foot + diskRow
+  const { head, diskRow } = workerSizes(input, plan)
+  const row = head + plan.bodyHeight + SPACING[plan.density].padding + diskRow
   return plan.workers.rows * row + workerGaps(plan.workers, plan.magnification)
 }
 
-function heightWithoutWorkers(input: StageInput, plan: StagePlan): number {
-  const { density, magnification: m } = plan
-  const row = { width: input.width / plan.scale, y: 0, m, density }
+function heightWithoutWorkers(input: StageInput, plan: Choice): number {
+  const row = rowOf(input, plan)
+  const { lane, channel, padding } = SPACING[plan.density]
+  const strip = row.left === MARGIN ? placeStrip({ chains: input.chains }, row).bottom + padding : 0
   return (
-    placeControlPlane(input, row, plan.masterColumns).bottom +
-    steadyRowHeight(input, row) +
-    SPACING[density].channel +
-    serviceRowHeight(input, row)
+    placeControlPlane(input, row, plan.hasMasterNames).bottom +
+    strip +
+    (lane + channel) * row.m +
+    placeTraffic({ ...input, hasEdge: true }, row).bottom
   )
 }

@@ -1,132 +1,147 @@
-import type { Rect } from '../../base/rect'
-import { EDGE_GAP } from './edge'
-import { GAP, MARGIN, PHONE_WIDTH, PLANE_LABEL, type RowGeometry, rowWidth, SPACING } from './sizes'
+// Lays out the top of the stage: the cards outside the cluster, and the API's door on its edge.
 
-interface Input {
+import type { Point, Rect } from '../../base/rect'
+import { centre } from '../../base/rect'
+import type { TrafficInput } from './service-row'
+import type { RowGeometry } from './sizes'
+import {
+  clamp,
+  EDGE_MARGIN,
+  GAP,
+  MARGIN,
+  middleOf,
+  PHONE_WIDTH,
+  rowWidth,
+  SPACING,
+  TOP_DOOR_WIDTH,
+} from './sizes'
+
+interface Input extends Pick<TrafficInput, 'hasEdge' | 'isBare' | 'hasSlider'> {
   readonly clients: readonly string[]
   readonly balancers: readonly string[]
-  readonly workerMasters?: readonly string[]
-  readonly isBare?: boolean
   readonly hasProvider?: boolean
-  readonly hasEdge?: boolean
   readonly hasTopVisitors?: boolean
   /** Defined for a real cluster, whose control plane's card takes the load balancers' place. */
   readonly components?: object | undefined
 }
 
 export interface TopRow {
+  /** The cards of You and of the API's load balancers. */
   readonly machines: ReadonlyMap<string, Rect>
-  /** The room for the name of the control plane. */
-  readonly controlLabel: Rect
-  readonly provider?: Rect
-  readonly controlPlane?: Rect
-  /** Undefined unless Visitors stand in this row, and it has room for them. */
-  readonly visitors?: Rect
-  /** The y coordinate below which everything belongs to the cluster: that of the edge, if there is one. */
+  /**
+   * Where requests to the API enter: the first load balancer, a real cluster's control plane, or a
+   * plain door. Undefined if the wires to the masters begin at You.
+   */
+  readonly apiDoor: Rect | undefined
+  /** The wire from You to `apiDoor`. Empty if either is absent. */
+  readonly clientWire: readonly Point[]
+  readonly provider: Rect | undefined
+  /** Undefined unless Visitors stand in this row. */
+  readonly visitors: Rect | undefined
+  /** The y coordinate of the cluster's edge. */
   readonly insideTop: number
   readonly bottom: number
 }
 
-/** The length of the wire from the client to the first load balancer. */
-export const WIRE_LENGTH = 22
-const LABEL_WIDTH_MIN = 160
-/** The width of the label in one line, with its longest note. */
-export const LABEL_LINE_WIDTH = 272
-/** The height of the label on a phone, where it has its own line, and below the edge. */
-const LABEL_LINE = { phone: 20, edge: 14 }
-export const CLIENT_WIDTH = 122
-/** The minimum widths hold the word "You", a name with a power button, a price, and a share. */
-const CLIENT_WIDTH_MIN = 62
-const BALANCER_WIDTH_MIN = 172
-const PROVIDER_WIDTH_MIN = 92
-const VISITORS_WIDTH_MIN = 286
-const BALANCER_WIDTH = 270
-const PROVIDER_WIDTH = 300
-const VISITORS_WIDTH = 420
+/** The top left corner holds the switch between the views, which the stage doesn't draw. */
+const SWITCH_WIDTH = 186
+const CLIENT_WIDTH = { min: 62, max: 118 }
+const PROVIDER_WIDTH = { min: 92, max: 300 }
+const VISITORS_WIDTH = { min: 176, max: 230 }
+const BALANCER_WIDTH = { min: 156, max: 250 }
+const WITH_SLIDER_WIDTH = 400
+const PLANE_NAME_WIDTH = 96
+const PLAIN_DOOR_WIDTH = 92
+/** The length of the wire from You to the door, if the row has room. */
+const WIRE_LENGTH = 130
+/** A wire needs this much room to turn. */
+const TURN = 12
 
-/** Returns the tops of the cards outside the cluster and of the load balancers, which lie on the edge. */
-function levelsOf(input: Input, { y, m, density }: RowGeometry) {
-  const { line, padding } = SPACING[density]
-  const { clients, balancers, hasProvider, hasTopVisitors } = input
-  if (!input.hasEdge) return { outside: y, door: y, insideTop: y + line * m, bottom: y + line * m }
-  const outside = y - padding + 1
-  const isEmpty = !clients[0] && !balancers[0] && !hasProvider && !hasTopVisitors
-  const insideTop = outside + (isEmpty ? 0 : line) + EDGE_GAP
-  const bottom = insideTop + Math.max(line / 2, LABEL_LINE.edge + 1)
-  return { outside, door: insideTop - line / 2, insideTop, bottom }
-}
-
-/**
- * Lays out the top row: label, client, load balancers, provider and Visitors. The load balancers are
- * centered above the masters if the others have enough space. Otherwise they shift, and finally
- * shrink. Without one, the client is centered.
- */
 export function placeTopRow(input: Input, row: RowGeometry): TopRow {
-  const { width, m, density } = row
-  const { clients, balancers, hasProvider = false, hasEdge } = input
-  const { outside, door, insideTop, bottom } = levelsOf(input, row)
-  const hasLabel = !input.isBare && input.workerMasters === undefined
-  const isLabelBelow = hasLabel && width / m < PHONE_WIDTH
-  const isLabelBeside = hasLabel && !isLabelBelow
-  const height = SPACING[density].line * m
-  const isDirect = balancers.length === 0 && !hasProvider
-  const count = Math.max(1, balancers.length)
-  const start = MARGIN + (isLabelBeside && !hasEdge ? LABEL_WIDTH_MIN * m : 0)
-  const providerRoom = hasProvider ? PROVIDER_WIDTH_MIN * m + GAP : 0
-  const least = WIRE_LENGTH * m + rowWidth(count, BALANCER_WIDTH_MIN * m) + providerRoom
-  const visitors = input.hasTopVisitors ? placeVisitors(row, outside, least) : undefined
-  const end = visitors ? visitors.x - GAP : width - MARGIN
-  const last = end - providerRoom
-  const clientWidth =
-    (end - start - least >= CLIENT_WIDTH * m ? CLIENT_WIDTH : CLIENT_WIDTH_MIN) * m
-  const lead = rowWidth(Math.max(1, clients.length), clientWidth) + WIRE_LENGTH * m
-  const labelEnd = isLabelBeside && hasEdge ? MARGIN + LABEL_LINE_WIDTH + GAP / 2 : 0
-  const first = Math.max(start + lead, Math.min(labelEnd, end - least + WIRE_LENGTH))
-  const cardWidth = Math.min(BALANCER_WIDTH * m, (last - first + GAP) / count - GAP)
-  const total = rowWidth(count, cardWidth)
-  const centered = isDirect
-    ? Math.min((width - clientWidth) / 2, last - clientWidth) + lead
-    : Math.min((width - total) / 2, last - total)
-  const left = input.components ? first : Math.max(first, centered)
-  const cards = (ids: readonly string[], { x, y, length }: Record<'x' | 'y' | 'length', number>) =>
-    ids.map((id, i) => [id, { x: x + i * (length + GAP), y, width: length, height }] as const)
-  const isAlone = clients.length === 0 && balancers.length === 0
-  const providerWidth = Math.min(PROVIDER_WIDTH * m, isAlone ? width : end - left - total - GAP)
-  const providerX = isAlone ? (width - providerWidth) / 2 : end - providerWidth
-  // A label below a card ends before the wire that leaves it.
-  const wire =
-    balancers[0] || input.components ? left + cardWidth / 2 : left - lead + clientWidth / 2
-  const controlLabel = isLabelBelow
-    ? labelBefore(wire - GAP / 2, bottom, LABEL_LINE.phone * m)
-    : hasEdge
-      ? labelBefore(Math.min(left, wire - GAP), insideTop + 3, LABEL_LINE.edge)
-      : labelBefore(left - lead, row.y - 2 * m, Math.min(PLANE_LABEL.height * m, height + 6 * m))
+  const { m, density } = row
+  const { line, door } = SPACING[density]
+  const y = row.y + (density === 'roomy' ? 4 : 2) * m
+  const height = line * m
+  const start = input.isBare || row.width / m < PHONE_WIDTH ? MARGIN : SWITCH_WIDTH * m
+  const doorLevel = input.hasEdge ? { y: y + height + m, height: door * m } : { y, height }
+  const doors = placeDoors(input, row, doorLevel)
+  const [apiDoor] = doors
+  const [client] = input.clients
+
+  // The cards at the right end leave room for You and, if they are level with it, for the door.
+  const doorsEnd = input.hasEdge ? 0 : Math.max(0, ...doors.map(({ x, width }) => x + width))
+  const floor = Math.max(start + CLIENT_WIDTH.min * m, doorsEnd) + GAP
+  let end = row.width - EDGE_MARGIN
+  const takeFromEnd = ({ min, max }: typeof CLIENT_WIDTH, reserved = 0): Rect => {
+    const room = end - Math.max(floor + reserved, middleOf(row) + 2 * TURN)
+    const width = clamp(room, { min: min * m, max: max * m })
+    end -= width + GAP
+    return { x: end + GAP, y, width, height }
+  }
+  const visitorsWidth =
+    input.hasSlider && !input.hasProvider
+      ? { ...VISITORS_WIDTH, max: WITH_SLIDER_WIDTH }
+      : VISITORS_WIDTH
+  const providerRoom = input.hasProvider ? PROVIDER_WIDTH.min + GAP : 0
+  const visitors = input.hasTopVisitors ? takeFromEnd(visitorsWidth, providerRoom) : undefined
+  const provider = input.hasProvider ? takeFromEnd(PROVIDER_WIDTH) : undefined
+
+  const clientEnd = apiDoor && !input.hasEdge ? apiDoor.x - 2 * TURN : end
+  const width =
+    (clientEnd - start >= CLIENT_WIDTH.max * m ? CLIENT_WIDTH.max : CLIENT_WIDTH.min) * m
+  const wanted = middleOf(row) - (apiDoor ? WIRE_LENGTH * m + width : width / 2)
+  const you = { x: Math.min(clientEnd - width, Math.max(start, wanted)), y, width, height }
+  const isEmpty = !client && !apiDoor && !provider
+  const bottom = apiDoor ? apiDoor.y + apiDoor.height : isEmpty ? y : y + height + GAP
   return {
     machines: new Map([
-      ...cards(clients, { x: left - lead, y: outside, length: clientWidth }),
-      ...cards(balancers, { x: left, y: door, length: cardWidth }),
+      ...(client ? [[client, you] as const] : []),
+      ...input.balancers.map((id, index) => [id, doors[index]!] as const),
     ]),
-    controlLabel,
-    provider: hasProvider ? { x: providerX, y: outside, width: providerWidth, height } : undefined,
-    controlPlane: input.components && { x: left, y: door, width: end - left, height },
+    apiDoor,
+    clientWire: client && apiDoor ? routeToDoor(you, apiDoor, end) : [],
+    provider,
     visitors,
-    insideTop,
-    bottom: bottom + (isLabelBelow ? controlLabel.height : 0),
+    insideTop: apiDoor || visitors ? doorLevel.y + doorLevel.height / 2 : bottom,
+    bottom: visitors ? doorLevel.y + doorLevel.height : bottom,
   }
 }
 
-const labelBefore = (right: number, y: number, height: number): Rect => ({
-  x: MARGIN,
-  y,
-  width: right - MARGIN,
-  height,
-})
+/** The doors are centered above the masters, unless the visitors' door needs that room. */
+function placeDoors(input: Input, row: RowGeometry, level: Pick<Rect, 'y' | 'height'>): Rect[] {
+  const { balancers, clients, components, hasEdge, hasProvider, hasTopVisitors } = input
+  const count = Math.max(balancers.length, Number(!!(components || (hasEdge && clients[0]))))
+  const besideClient = hasEdge ? 0 : CLIENT_WIDTH.min + 2 * TURN
+  const besideProvider = !hasEdge && hasProvider ? PROVIDER_WIDTH.min : 0
+  const left = MARGIN + besideClient
+  const right = row.width - MARGIN - (hasTopVisitors ? TOP_DOOR_WIDTH + GAP : besideProvider)
+  // The control plane's name may need the room beside the load balancer.
+  const balancerWidth = clamp(
+    (row.width - 2 * MARGIN) / row.m - 2 * PLANE_NAME_WIDTH,
+    BALANCER_WIDTH,
+  )
+  const usual = components ? (row.right - row.left) / row.m : balancers[0] ? balancerWidth : 0
+  const width = Math.min((usual || PLAIN_DOOR_WIDTH) * row.m, (right - left + GAP) / count - GAP)
+  const total = rowWidth(count, width)
+  const x = clamp(middleOf(row) - total / 2, { min: left, max: right - total })
+  return Array.from({ length: count }, (_, index) => ({
+    ...level,
+    x: x + index * (width + GAP),
+    width,
+  }))
+}
 
-/** Places Visitors at the row's end. Undefined if that leaves the client and the others less than `least`. */
-function placeVisitors(row: RowGeometry, y: number, least: number): Rect | undefined {
-  const room = row.width - 2 * MARGIN - GAP - least - CLIENT_WIDTH_MIN
-  if (room < VISITORS_WIDTH_MIN) return undefined
-  const spare = room + CLIENT_WIDTH_MIN - LABEL_LINE_WIDTH - (BALANCER_WIDTH - BALANCER_WIDTH_MIN)
-  const width = Math.max(VISITORS_WIDTH_MIN, Math.min(VISITORS_WIDTH, spare))
-  return { x: row.width - MARGIN - width, y, width, height: SPACING[row.density].line }
+/** Routes the wire from You to the door. It stays left of `end`, where the other cards begin. */
+function routeToDoor(you: Rect, door: Rect, end: number): readonly Point[] {
+  const start = { x: you.x + you.width, y: centre(you).y }
+  if (door.y === you.y) return [start, centre(door)]
+  const { x } = centre(door)
+  if (start.x + TURN <= x && x <= end) return [start, { ...start, x }, { x, y: door.y }]
+  const below = clamp(x, { min: you.x + TURN, max: start.x - TURN })
+  const y = door.y + door.height / 4
+  return [
+    { x: below, y: you.y + you.height },
+    { x: below, y },
+    { x, y },
+  ]
 }

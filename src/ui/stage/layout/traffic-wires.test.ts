@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest'
 import { overlaps, type Point, type Rect } from '../../base/rect'
 import type { Disk } from '../../kinds/storage/disks'
-import { cellRect, gridCapacity, workerBody, workerGrid } from './cell-grid'
+import { cellRect, densestLines, gridCapacity, workerBody } from './cell-grid'
 import { placeDisks } from './disk-row'
-import { layOutStage, type StageInput } from './stage-layout'
+import type { StageInput } from './stage-layout'
+import { layOutTiles } from './tiles-layout'
 import { trafficWire, type WireEnd } from './traffic-wires'
 
 const names = (prefix: string, length: number) =>
@@ -57,11 +58,11 @@ it.each<[string, Partial<StageInput>]>([
   ['several rows of workers', { workers: names('worker', 12) }],
 ])('routes no wire through a master or another unrelated card: %s', (_, changes) => {
   const input = { ...shop, ...changes }
-  const layout = layOutStage(input)
+  const layout = layOutTiles(input)
   const disks = [...input.workers, ...input.workers].map((node, i) => ({ path: `/${i}`, node }))
   const plane = [...layout.trafficCards.values()]
   const cells = input.workers.flatMap((id) => {
-    const grid = workerGrid(workerBody(layout, id), 'small')
+    const grid = densestLines(workerBody(layout, id))
     const machine = layout.machines.get(id)!
     return Array.from({ length: gridCapacity(grid) }, (_, i) => ({
       rect: cellRect(grid, i),

@@ -3,9 +3,9 @@
 import { centre, type Point, type Rect } from '../../base/rect'
 import type { StageEdge } from '../surface/surface-geometry'
 import { CELL_GAP } from './cell-grid'
-import { DOOR_HEIGHT, doorOf, isOutside } from './edge'
-import { PLANE_SIZES } from './service-row'
-import { CARD_PADDING, GAP, gutterOf, MARGIN, NOTE_LINE } from './sizes'
+import { doorOf, isOutside } from './edge'
+import { curveBetween } from './polyline'
+import { CARD_PADDING, FOOT_LINE, GAP, MARGIN, SPACING } from './sizes'
 import type { StageLayout } from './stage-layout'
 
 /** A card of the traffic plane, or a machine's card, or a cell on a machine's card. */
@@ -29,8 +29,6 @@ const GUTTER_TRACKS = 3
 const CHANNEL_PITCH_MIN = 4
 /** The distance from a card or wire to the middle of the left edge of a caption beside it. */
 const CAPTION_OFFSET = 9
-/** The width of the caption “no endpoints”, with its offset. */
-const CAPTION_WIDTH = 98
 
 const bottomOf = ({ y, height }: Rect) => y + height
 const rightOf = ({ x, width }: Rect) => x + width
@@ -47,37 +45,48 @@ export function trafficWire(
   [from, to]: readonly [from: WireEnd, to: WireEnd],
   track: WireTrack,
 ): Pick<StageEdge, 'points' | 'captionsAt'> {
-  const channel = layout.traffic.y - layout.channelTop - 2
+  const curved = curvedWire(layout, [from, to], track)
+  const channel = layout.trafficTop - layout.channelTop - 2
   const level =
     layout.channelTop + 3 + channel * across(track, Math.floor(channel / CHANNEL_PITCH_MIN))
-  const toChannel = ({ rect, machine, hasDisks }: WireEnd, side: GutterSide) =>
-    machine
-      ? descend(layout, { rect, machine, hasDisks, side }, { track, level })
-      : climbFrom(layout, rect, centre(rect).x, { track, level })
-  const points =
-    from.machine || to.machine
+  const toChannel = (end: WireEnd, side: GutterSide) =>
+    end.machine
+      ? descend(layout, { ...end, machine: end.machine, side }, { track, level })
+      : climbFrom(layout, end.rect, centre(end.rect).x, { track, level })
+  const points = curved
+    ? curved
+    : from.machine || to.machine
       ? [...toChannel(from, 'right'), ...toChannel(to, 'left').reverse()]
       : planeWire(layout, [from.rect, to.rect], track)
-  const start = captionStart(layout, from, points.toReversed())
-  return { points, captionsAt: { start, end: captionStart(layout, to, points) } }
+  return {
+    points,
+    captionsAt: { start: captionStart(layout, from), end: captionStart(layout, to) },
+  }
 }
 
-/** A caption goes right below its pod if that place is free, and otherwise below the card and disks. */
-function captionStart(layout: StageLayout, at: WireEnd, points: readonly Point[]): Point {
-  const { rect, machine, hasDisks, podsBottom = Number.POSITIVE_INFINITY } = at
-  const end = points.at(-1)!
-  if (!machine) {
-    const y = end.y >= bottomOf(rect) ? end.y + CAPTION_OFFSET : rect.y - CAPTION_OFFSET
-    const hasRoom = end.x + CAPTION_WIDTH <= layout.width
-    return { x: hasRoom ? end.x + CAPTION_OFFSET : end.x - CAPTION_WIDTH, y }
-  }
-  const isLastPod = bottomOf(rect) >= podsBottom
-  if (isLastPod && podsBottom + 2 * CAPTION_OFFSET <= bottomOf(machine) - layout.workerFoot) {
-    return { x: rect.x - CELL_GAP / 2, y: podsBottom + CAPTION_OFFSET + 1 }
-  }
-  const bottom = (hasDisks && rowBottomOf(layout, machine)) || bottomOf(machine)
-  const trunk = points.findLast(({ y }) => y > bottom) ?? end
-  return { x: trunk.x, y: bottom + CAPTION_OFFSET }
+/** Routes from a Service in the first row to a pod or a worker. Undefined for other wires. */
+function curvedWire(
+  layout: StageLayout,
+  [from, to]: readonly [from: WireEnd, to: WireEnd],
+  track: WireTrack,
+): readonly Point[] | undefined {
+  const { machine } = to
+  if (from.machine || from.rect.y !== layout.trafficTop) return undefined
+  if (!machine || machine.y < layout.workersTop) return undefined
+  const down = descend(
+    layout,
+    { ...to, machine, side: 'left' },
+    { track, level: layout.channelTop },
+  )
+  const start = { x: centre(from.rect).x, y: from.rect.y }
+  return [...curveBetween(start, down.pop()!), ...down.reverse()]
+}
+
+/** A caption stands in the channel below its pod, or right of its card. */
+function captionStart(layout: StageLayout, { rect, machine }: WireEnd): Point {
+  if (machine)
+    return { x: centre(rect).x + CAPTION_OFFSET, y: layout.channelTop + CAPTION_OFFSET + 1 }
+  return { x: rightOf(rect) + GAP / 2, y: centre(rect).y }
 }
 
 /** Returns the bottom edge of a worker's row, including its disks. */
@@ -94,21 +103,30 @@ interface WireRun {
 }
 
 /** Routes from a cell or machine down to the channel, around the notes, disks and cards below it. */
-export function descend(
+function descend(
   layout: StageLayout,
   {
     rect,
     machine,
     hasDisks,
+    podsBottom = Number.POSITIVE_INFINITY,
     side,
   }: WireEnd & { readonly machine: Rect; readonly side: GutterSide },
   { track, level }: WireRun,
 ): Point[] {
+  const isInLastRow =
+    machine.y >= layout.workersTop &&
+    rowBottomOf(layout, machine) === layout.workerGrid.bottoms.at(-1)
+  const hasTextBelow = hasDisks || layout.workerFoot >= FOOT_LINE || bottomOf(rect) < podsBottom
+  if (isInLastRow && !hasTextBelow) {
+    const x = centre(rect).x + (side === 'right' ? rect.width / 4 : 0)
+    return [bottomOf(rect), level].map((y) => ({ x, y }))
+  }
   const [sign, edgeOf] = side === 'left' ? [-1, ({ x }: Rect) => x] : [1, rightOf]
   const shift = across(track) - 0.5
-  const gutter = side === 'left' ? gutterOf(machine.width) : CARD_PADDING
+  const gutter = CARD_PADDING
   const trunk = edgeOf(machine) - sign * (gutter / 2 + shift * (gutter - 4))
-  const isMaster = machine.y < layout.waiting.y
+  const isMaster = machine.y < layout.workersTop
   const points: Point[] = []
   const turn = (y: number, x: number) => points.push({ x: points.at(-1)!.x, y }, { x, y })
   if (rect === machine) points.push({ x: trunk, y: bottomOf(machine) })
@@ -117,16 +135,15 @@ export function descend(
     const isOuter = Math.abs(edgeOf(rect) - edgeOf(machine)) < 2 * gutter
     const x = isOuter ? trunk : edgeOf(rect) + sign * (CELL_GAP / 2 - shift * (CELL_GAP - 2))
     points.push({ x: edgeOf(rect), y }, { x, y })
-    if (!isOuter && !isMaster && (hasDisks || layout.workerFoot >= NOTE_LINE)) {
+    if (!isOuter && !isMaster && (hasDisks || layout.workerFoot >= FOOT_LINE)) {
       turn(bottomOf(machine) - layout.workerFoot + 2 + shift * 4, trunk)
     }
   }
   const { bottoms } = layout.workerGrid
   const rowBottom = rowBottomOf(layout, machine)
   if (isMaster) {
-    // A master has the workloads and the workers below it, so its wires use the stage's margin.
-    const margin = centre(machine).x < layout.width / 2 ? MARGIN / 2 : layout.width - MARGIN / 2
-    turn(bottomOf(machine) + 3, margin + shift * 8)
+    // A master has the workers below it, so its wires use the stage's margin.
+    turn(bottomOf(machine) + 3, layout.width - MARGIN + GAP / 2 + shift * 6)
   } else if (rowBottom !== undefined && rowBottom !== bottoms.at(-1)) {
     turn(rowBottom + GAP / 2 + shift * 8, edgeOf(machine) + sign * (GAP / 2 - shift * 8))
   }
@@ -137,7 +154,7 @@ export function descend(
 function gapLevel(layout: StageLayout, card: Rect, sign: number, track: WireTrack): number {
   const { y } = centre(card)
   const row = [...layout.trafficCards.values()].filter((other) => Math.abs(centre(other).y - y) < 1)
-  const gap = PLANE_SIZES[layout.density].rowGap * layout.magnification
+  const gap = SPACING[layout.density].serviceGap * layout.magnification
   const height = Math.max(...row.map((other) => other.height))
   return y + sign * (height / 2 + gap * (0.2 + 0.6 * across(track)))
 }
@@ -162,7 +179,10 @@ function climb(layout: StageLayout, start: Point, { track, level }: WireRun): Po
 function climbFrom(layout: StageLayout, card: Rect, x: number, run: WireRun): Point[] {
   if (!isOutside(layout, card)) return climb(layout, { x, y: card.y }, run)
   const door = doorOf(layout, card)
-  return [{ ...door, y: card.y }, ...climb(layout, { ...door, y: door.y - DOOR_HEIGHT / 2 }, run)]
+  return [
+    { ...door, y: card.y },
+    ...climb(layout, { ...door, y: door.y - SPACING[layout.density].door / 2 }, run),
+  ]
 }
 
 /** The width at each end of a card where no wire attaches, because of its round corners. */

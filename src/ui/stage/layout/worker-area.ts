@@ -1,6 +1,7 @@
 // Lays out the workers' cards, in one grid or in one lane per zone.
 import type { Rect } from '../../base/rect'
-import { CARD_WIDTH_MAX, GAP, MARGIN, type RowGeometry, rowWidth } from './sizes'
+import type { Span } from './sizes'
+import { CARD_WIDTH_MAX, GAP, middleOf, type RowGeometry, rowWidth } from './sizes'
 
 /** The edges of the rows and columns of worker cards, used to route wires between them. */
 export interface WorkerGrid {
@@ -24,8 +25,8 @@ export interface WorkerShape {
   readonly isWide?: boolean
 }
 
-export const LANE_HEAD = 32
-const LANE_PADDING = 8
+export const LANE_HEAD = 28
+const LANE_PADDING = 6
 const LANES_MAX = 6
 const WIDE_CARD_WIDTH_MAX = 2 * CARD_WIDTH_MAX
 
@@ -43,16 +44,11 @@ export function zoneLanes(
 
 const paddingOf = ({ lanes }: WorkerShape): number => (lanes.length > 1 ? LANE_PADDING : 0)
 
-/** Returns the width of a stage whose worker cards have the given width. */
-export function stageWidthFor(shape: WorkerShape, cardWidth: number): number {
-  const laneWidth = rowWidth(shape.columns, cardWidth) + 2 * paddingOf(shape)
-  return rowWidth(shape.lanes.length, laneWidth) + 2 * MARGIN
-}
-
-export function workerWidthAt(shape: WorkerShape, stageWidth: number): number {
-  const cards = shape.lanes.length * shape.columns
+/** Returns the width of a worker's card, if the workers share a span. */
+export function workerWidthAt(shape: WorkerShape, { left, right }: Span): number {
+  const gaps = rowWidth(shape.lanes.length, rowWidth(shape.columns, 0) + 2 * paddingOf(shape))
   const widthMax = shape.isWide ? WIDE_CARD_WIDTH_MAX : CARD_WIDTH_MAX
-  return Math.min(widthMax, (stageWidth - stageWidthFor(shape, 0)) / cards)
+  return Math.min(widthMax, (right - left - gaps) / (shape.lanes.length * shape.columns))
 }
 
 /** Returns the height of the workers' area without the cards and their disks. */
@@ -62,15 +58,16 @@ export function workerGaps(shape: WorkerShape, m: number): number {
 
 export function placeWorkers(
   shape: WorkerShape,
-  { width: stageWidth, y, m }: RowGeometry,
+  area: RowGeometry,
   { height, diskRow }: { readonly height: number; readonly diskRow: number },
 ) {
+  const { y, m } = area
   const { columns, rows } = shape
   const padding = paddingOf(shape)
-  const width = workerWidthAt(shape, stageWidth)
+  const width = workerWidthAt(shape, area)
   const laneWidth = rowWidth(columns, width) + 2 * padding
   const laneHeight = workerGaps(shape, m) + rows * (height + diskRow)
-  const left = (stageWidth - rowWidth(shape.lanes.length, laneWidth)) / 2
+  const left = middleOf(area) - rowWidth(shape.lanes.length, laneWidth) / 2
   const topOf = (row: number) => y + (padding && LANE_HEAD * m) + row * (height + diskRow + GAP)
   const machines = new Map<string, Rect>()
   const lefts: number[] = []

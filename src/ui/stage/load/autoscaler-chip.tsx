@@ -1,7 +1,7 @@
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
+import { fitText } from '../../base/text-width'
 import { loadText, targetsText } from '../../kinds/load/autoscaler-outlook'
 import { useAutoscaler } from '../../marks/autoscaler-hooks'
-import { ToneIcon } from '../../marks/tone-icon'
 import { useCapability } from '../../session/capabilities'
 import { useSession } from '../../session/owners/contexts'
 import { useObject } from '../../session/sources/hooks'
@@ -11,11 +11,14 @@ import { StageItem } from '../stage-item'
 export interface Props {
   readonly subject: Subject
   readonly autoscalerKey: string
-  /** True if the chip has room only for the load. */
-  readonly isBrief: boolean
+  /** The room for its words, in pixels. */
+  readonly width: number
 }
 
-/** An autoscaler in the workload row: its load and target, and its next step. */
+/** A narrower autoscaler has room only for its kind. */
+const WORDS_WIDTH_MIN = 80
+
+/** An autoscaler on its workload's card: its bounds, and its load or its next step. */
 export default function AutoscalerChip({ autoscalerKey, ...rest }: Props) {
   const autoscaler = useObject(useSession().cluster.horizontalPodAutoscalers, autoscalerKey)
   return autoscaler && <Content {...rest} autoscaler={autoscaler} />
@@ -25,17 +28,27 @@ interface ContentProps extends Omit<Props, 'autoscalerKey'> {
   readonly autoscaler: HorizontalPodAutoscaler
 }
 
-function Content({ subject, autoscaler, isBrief }: ContentProps) {
+function Content({ subject, autoscaler, width }: ContentProps) {
   const { report, outlook } = useAutoscaler(autoscaler)
   const { name } = autoscaler.metadata
   const { minReplicas = 1, maxReplicas } = autoscaler.spec
   const measured = useCapability('xray') ? loadText(report) : targetsText(autoscaler)
-  const load = measured ?? `${minReplicas} to ${maxReplicas} replicas`
+  const bounds = `${minReplicas} to ${maxReplicas}`
+  const load = measured ?? `${bounds} replicas`
+  // Its next step matters more than its load, unless it has nothing to do.
+  const loads = measured
+    ? [measured, measured.replace(', target ', ' / '), measured.split(',')[0]!]
+    : []
+  const steps = [outlook.brief, outlook.brief.replace(/^scales /, '')]
+  const texts = [
+    `${load} · ${outlook.brief}`,
+    ...(outlook.tone === 'green' && measured ? loads : steps),
+  ]
   const label = `HorizontalPodAutoscaler ${name}, ${load}, ${outlook.brief}`
   return (
     <StageItem
       subject={subject}
-      className="workload"
+      className="workload-part"
       aria-description={label}
       title={label}
       data-testid="workload"
@@ -44,13 +57,10 @@ function Content({ subject, autoscaler, isBrief }: ContentProps) {
       data-name={name}
       data-tone={outlook.tone}
     >
-      {outlook.tone !== 'green' && <ToneIcon tone={outlook.tone} size={12} />}
-      <b>HPA</b>
-      <span className="truncate">
-        {isBrief
-          ? (measured?.split(',')[0] ?? `${minReplicas} to ${maxReplicas}`)
-          : `${load} · ${outlook.brief}`}
-      </span>
+      <span className="text-ink">
+        {fitText([`HPA: ${bounds} pods`, `HPA: ${bounds}`, 'HPA'], width)}
+      </span>{' '}
+      {width >= WORDS_WIDTH_MIN && <span>{fitText(texts, width)}</span>}
     </StageItem>
   )
 }

@@ -5,7 +5,6 @@ import { viewsOf } from '../../kinds/cluster/views'
 import { type RequestShares, requestShares } from '../../kinds/load/request-shares'
 import type { Resource } from '../../kinds/load/usage'
 import { huesOf, podHue } from '../../kinds/workloads/hues'
-import { FULL_LOOK } from '../../marks/looks'
 import type { MachineFacts } from '../../marks/machine-hooks'
 import { useSession } from '../../session/owners/contexts'
 import { derive } from '../../session/sources/derive'
@@ -39,20 +38,6 @@ export function RequestBar({ shares: { blocks, isFull } }: { readonly shares: Re
       {blocks.map(({ key, hue, share }) => (
         <span key={key} data-hue={hue} style={{ width: `${100 * share}%` }} />
       ))}
-      {isFull && <b>{FULL_LOOK.word}</b>}
-    </span>
-  )
-}
-
-/** The bar of the fuller resource on a card's lower edge, for a layout that has no line for it. */
-export function EdgeRequestBar({ facts }: { readonly facts: MachineFacts }) {
-  const { cpu, memory } = useRequestShares(facts)
-  const isMemory = memory.isFull === cpu.isFull ? memory.share > cpu.share : memory.isFull
-  const shares = isMemory ? memory : cpu
-  const label = `${Math.round(100 * shares.share)}% of its ${isMemory ? 'memory' : 'cpu'} requested`
-  return (
-    <span className="edge-requests" role="img" aria-label={label} title={label}>
-      <RequestBar shares={shares} />
     </span>
   )
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { LinkMessage } from '../../../lab/inspections/inspection'
 import { contains, inflate } from '../../base/rect'
 import type { Palette } from '../../session/view/palette'
-import { layOutStage } from '../layout/stage-layout'
+import { layOutTiles } from '../layout/tiles-layout'
 import type { StageModel } from '../stage-model'
 import { messageDots } from './message-dots'
 
@@ -14,7 +14,7 @@ const machines = {
   workers: ['worker-1', 'worker-2'],
 }
 const rest = { width: 1200, height: 700, zones: new Map(), services: [], masterLines: 0 }
-const layout = layOutStage({ ...machines, ...rest })
+const layout = layOutTiles({ ...machines, ...rest })
 const model = { ...machines, hidden: ['worker-3'] } as Partial<StageModel> as StageModel
 const scene = { stage: { model, layout }, palette: { red: 'red' } as Palette, zoom: 1 }
 

@@ -2,7 +2,7 @@ import type { LinkMessage } from '../../../lab/inspections/inspection'
 import { centre, type Point, type Rect } from '../../base/rect'
 import { gapPath } from '../layout/gap-path'
 import { entranceWire, etcdWire } from '../layout/wires'
-import { machineRect, type StageContextValue } from '../stage-context'
+import { entranceRect, machineRect, type StageContextValue } from '../stage-context'
 
 type Stage = Pick<StageContextValue, 'model' | 'layout'>
 
@@ -41,13 +41,15 @@ export function messagePath(stage: Stage, from: string, to: string): MessagePath
 }
 
 /** Returns the wire that API requests take from one machine to the next. Undefined if there is none. */
-function wireBetween({ model, layout }: Stage, from: string, to: string) {
+function wireBetween(stage: Stage, from: string, to: string) {
+  const { model, layout } = stage
   const { clients, balancers, workerMasters: masters = model.masters, etcd } = model
   const [a, b] = [layout.machines.get(from), layout.machines.get(to)]
   if (!a || !b) return undefined
-  if (clients.includes(from) && balancers.includes(to)) return entranceWire(layout, b, a)
+  if (clients.includes(from) && balancers.includes(to)) return layout.clientWire
   const entrances = balancers.length > 0 ? balancers : clients
-  if (entrances.includes(from) && masters.includes(to)) return entranceWire(layout, a, b)
+  if (entrances.includes(from) && masters.includes(to))
+    return entranceWire(layout, entranceRect(stage, from)!, b)
   return masters.includes(from) && etcd.includes(to) ? etcdWire(layout, a, b) : undefined
 }
 

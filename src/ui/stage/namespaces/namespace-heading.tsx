@@ -3,6 +3,7 @@ import type { ComponentProps, ReactNode } from 'react'
 import type { ResourceQuota } from '../../../api/generated/core-v1'
 import type { KubeObject } from '../../../api/object'
 import type { Rect } from '../../base/rect'
+import { fitText, pixelWidth, shorten } from '../../base/text-width'
 import { tightestUsage } from '../../kinds/load/resource-quota'
 import { subjectOf, subjectOfPath } from '../../session/objects/object-path'
 import { useSession } from '../../session/owners/contexts'
@@ -13,18 +14,24 @@ import { StageItem } from '../stage-item'
 import { placedAt } from '../surface/placement'
 import { isIn } from './heading-items'
 
+const NAME_FONT = { size: 12, weight: 620 }
+const PADDING = 8
+const FOLD_BUTTON_WIDTH = 56
+
 interface FrameProps {
   readonly name: string
   /** Undefined if the frame fills its parent. */
   readonly rect?: Rect | undefined
   /** The factor by which the heading is enlarged. */
   readonly scale?: number
+  /** The widths for the name and for the limits, if machines stand between them. */
+  readonly columns?: readonly [number, number]
   /** Follows the name in the heading. */
   readonly children?: ReactNode
 }
 
-/** The outline of a namespace's objects. Only its heading takes pointer events. */
-export default function NamespaceFrame({ name, rect, scale, children }: FrameProps) {
+/** The room of a namespace's objects. Only its heading takes pointer events. */
+export default function NamespaceFrame({ name, rect, scale, columns, children }: FrameProps) {
   const style = rect && placedAt(rect, scale)
   const listed = useListed(subjectOfPath(`/api/v1/namespaces/${name}`))
   return (
@@ -34,14 +41,17 @@ export default function NamespaceFrame({ name, rect, scale, children }: FramePro
       data-testid="namespace"
       data-name={name}
       data-listed={listed}
+      data-rows={columns && ''}
     >
-      <NamespaceHeading name={name}>{children}</NamespaceHeading>
+      <NamespaceHeading name={name} columns={columns}>
+        {children}
+      </NamespaceHeading>
     </div>
   )
 }
 
 /** One line with a namespace's name, whether kubectl uses it, and its limits. */
-export function NamespaceHeading({ name, children }: Pick<FrameProps, 'name' | 'children'>) {
+export function NamespaceHeading({ name, columns, children }: Omit<FrameProps, 'rect' | 'scale'>) {
   const { cluster } = useSession()
   const namespace = useAll(cluster.namespaces).find(({ metadata }) => metadata.name === name)
   const limitRanges = useAll(cluster.limitRanges).filter(isIn(name))
@@ -51,29 +61,36 @@ export function NamespaceHeading({ name, children }: Pick<FrameProps, 'name' | '
     (lab) => !!lab && !lab.isInferred && (lab.kubectlNamespace ?? 'default') === name,
     [name],
   )
+  const [left, right] = columns ?? []
+  const room = (left ?? Number.POSITIVE_INFINITY) - (children ? FOLD_BUTTON_WIDTH : 0) - PADDING
+  const hasKind = pixelWidth(`Namespace ${name}`, NAME_FONT) <= room
   const title = (
     <>
-      <span className="namespace-kind">Namespace</span> <b translate="no">{name}</b>
-      {namespace?.metadata.deletionTimestamp && <i> Terminating</i>}
+      <span className={hasKind ? 'namespace-kind' : 'sr-only'}>Namespace</span>{' '}
+      <b translate="no">{shorten(name, room, NAME_FONT)}</b>
     </>
   )
   return (
     <div className="namespace-heading">
-      {namespace ? <Item object={namespace}>{title}</Item> : <span>{title}</span>} {children}
-      {isCurrent && (
-        <span className="namespace-current" data-testid="kubectl-namespace">
-          kubectl looks here
-        </span>
-      )}
-      <span className="namespace-gap"> </span>
-      {limitRanges.map((limitRange) => (
-        <Item key={limitRange.metadata.name} object={limitRange}>
-          LimitRange
-        </Item>
-      ))}
-      {quotas.map((quota) => (
-        <QuotaMeter key={quota.metadata.name} quota={quota} />
-      ))}
+      <div className="fitting" style={{ width: left }}>
+        {namespace ? <Item object={namespace}>{title}</Item> : <span>{title}</span>} {children}
+      </div>
+      <div className="fitting justify-end" style={{ width: right }}>
+        {namespace?.metadata.deletionTimestamp && <span className="text-amber">Terminating </span>}
+        {quotas.map((quota) => (
+          <QuotaMeter key={quota.metadata.name} quota={quota} width={right} />
+        ))}
+        {limitRanges.map((limitRange) => (
+          <Item key={limitRange.metadata.name} object={limitRange}>
+            LimitRange
+          </Item>
+        ))}
+        {isCurrent && (
+          <span className="namespace-current" data-testid="kubectl-namespace">
+            kubectl looks here
+          </span>
+        )}
+      </div>
     </div>
   )
 }
@@ -94,16 +111,22 @@ function Item({
   )
 }
 
-function QuotaMeter({ quota }: { readonly quota: ResourceQuota }) {
+function QuotaMeter({
+  quota,
+  width = Number.POSITIVE_INFINITY,
+}: {
+  readonly quota: ResourceQuota
+  readonly width?: number | undefined
+}) {
   const { text = 'without limits', share = 0 } = tightestUsage(quota) ?? {}
   // The figures are the API's, but the word would point at a challenge's cause.
   const isFull = !spoilersStore.use(hidesExplanations) && share >= 1
+  const forms = isFull
+    ? [`Quota: ${text}, full`, `${text}, full`, 'Quota: full']
+    : [`Quota: ${text}`, text]
   return (
     <Item object={quota} data-testid="quota" data-full={isFull ? '' : undefined}>
-      Quota <b>{isFull ? `${text}, full` : text}</b>{' '}
-      <span className="namespace-meter" aria-hidden>
-        <span style={{ width: `${share * 100}%` }} />
-      </span>
+      {fitText(forms, width - PADDING)}
     </Item>
   )
 }

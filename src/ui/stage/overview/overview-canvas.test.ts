@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import type { Palette } from '../../session/view/palette'
-import { layOutStage } from '../layout/stage-layout'
+import { layOutTiles } from '../layout/tiles-layout'
 import { CellAllocator } from '../pods/cell-allocator'
 import type { PodIndex } from '../pods/pod-index'
 import type { MachineSummary } from './machine-summaries'
@@ -15,7 +15,7 @@ const model = {
   workers: ['w-1'],
 }
 const rest = { width: 900, height: 500, zones: new Map(), services: [], masterLines: 0 }
-const layout = layOutStage({ ...model, ...rest })
+const layout = layOutTiles({ ...model, ...rest })
 const podIndex = { locations: new Map(), pod: () => undefined, count: 0 } as unknown as PodIndex
 const cells = new CellAllocator().arrange(podIndex, layout, model.masters)
 const grids = overviewGrids(cells, layout, model.masters)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { layOutStage } from '../layout/stage-layout'
+import { layOutTiles } from '../layout/tiles-layout'
 import { CellAllocator } from '../pods/cell-allocator'
 import { type PodIndex, type StagePod, WAITING } from '../pods/pod-index'
 import { LABELED_MIN, overviewGrids } from './overview-scene'
@@ -7,7 +7,7 @@ import { LABELED_MIN, overviewGrids } from './overview-scene'
 const workers = Array.from({ length: 30 }, (_, index) => `worker-${index + 1}`)
 
 function layoutOf(width: number, height: number) {
-  return layOutStage({
+  return layOutTiles({
     width,
     height,
     clients: ['client'],

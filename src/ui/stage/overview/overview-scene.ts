@@ -1,7 +1,6 @@
 import { contains, type Rect } from '../../base/rect'
 import { providerSubject } from '../../kinds/cluster/provider'
 import { kindTitle, subjectOfPath } from '../../session/objects/object-path'
-import { waitingLabelWidth } from '../layout/cell-grid'
 import type { PlacedDisks } from '../layout/disk-row'
 import { type FineGrid, fineGrid, roundUpToStep, squareAt } from '../layout/fine-grid'
 import { CARD_PADDING } from '../layout/sizes'
@@ -41,7 +40,7 @@ export interface OverviewScene {
   readonly disks: PlacedDisks
   /** The text of the waiting area while no pod is pending. */
   readonly emptyText: string
-  /** The text of `layout.controlPlane`. */
+  /** The text of a real cluster's control plane. */
   readonly controlPlaneText: string
   readonly planes: PlaneLabels
   readonly grids: OverviewGrids
@@ -56,10 +55,6 @@ export interface OverviewGrids {
   readonly id: string
   /** The height of a worker card's header, in stage pixels. */
   readonly head: number
-  /**
-   * The width of the waiting area's label, left of its pods, in stage pixels before magnification.
-   */
-  readonly waitingLabelWidth: number
   rectOf(pod: StagePod, slot: number): Rect | undefined
 }
 
@@ -83,7 +78,7 @@ export function overviewGrids(
   return {
     id: `${isFine} ${isWaitingFine} ${isFine || isWaitingFine ? fine.id : ''}`,
     head: isFine ? CROWDED_HEAD : layout.workerHead,
-    waitingLabelWidth: isWaitingFine ? fineLabelWidth(layout) : waitingLabelWidth(layout),
+
     rectOf: (pod, slot) => {
       return isFineAt(pod.location) ? fine.rectOf(pod, slot) : cells.of(pod.key)?.rect
     },
@@ -138,20 +133,15 @@ function fineGrids(
 }
 
 const WAITING_SLOTS_MIN = 12
-/** The width reserved for the waiting area's label when its pods use a fine grid. */
-const FINE_WAITING_LABEL = 200
-
-function fineLabelWidth({ waiting, magnification }: StageLayout): number {
-  return Math.min(FINE_WAITING_LABEL, waiting.width / magnification / 2)
-}
+/** The height of the line that counts the pending pods, above their fine grid. */
+export const WAITING_LABEL_HEIGHT = 18
 
 /** Returns the area of a card, or of the waiting area, that is available for pods. */
 function bodyOf(location: string, layout: StageLayout, isMaster: boolean): Rect | undefined {
   const { magnification: m, waiting } = layout
   if (location === WAITING) {
-    const left = fineLabelWidth(layout) * m
-    const width = waiting.width - left - PADDING * m
-    return { x: waiting.x + left, y: waiting.y + 3 * m, width, height: waiting.height - 6 * m }
+    const top = WAITING_LABEL_HEIGHT * m
+    return { ...waiting, y: waiting.y + top, height: waiting.height - top }
   }
   const card = layout.machines.get(location)
   if (!card) return undefined

@@ -37,13 +37,13 @@ export function paintMachine(target: PaintTarget, scene: OverviewScene, id: stri
   const isMaster = scene.model.masters.includes(id)
   paintBox(target, at, {
     radius: Math.min(12, 12 * view.zoom * layout.magnification),
-    fill: physical === 'off' ? palette.greySoft : palette.surface,
+    fill: physical === 'off' ? palette.dead : palette.surface,
     stroke: borderOf(summary, palette),
     lineWidth: physical === 'on' || physical === 'unknown' ? 1 : 1.5,
     dash: BORDER_DASHES[physical],
   })
   const zoom = view.zoom * (isMaster ? layout.magnification : 1)
-  if (physical === 'off') paintHatching(target, at)
+
   if (summary.view.barriers.length > 0) paintBarrier(target, at)
   const height = (isMaster ? SPACING[layout.density].head : Math.min(44, grids.head)) * zoom
   const mark = height * 0.36
@@ -77,23 +77,6 @@ function paintBarrier({ ctx, palette }: PaintTarget, { x, y, width }: Rect): voi
   ctx.lineWidth = BARRIER.width
   ctx.setLineDash(BARRIER.dash)
   ctx.stroke(new Path2D(`M${x},${y} h${width}`))
-  ctx.restore()
-}
-
-const HATCH_PITCH = 7
-
-/** Hatches the current path, whose bounds are given. */
-function paintHatching({ ctx, palette }: PaintTarget, { x, y, width, height }: Rect): void {
-  ctx.save()
-  ctx.clip()
-  ctx.beginPath()
-  for (let offset = 0; offset < width + height; offset += HATCH_PITCH) {
-    ctx.moveTo(x + offset, y)
-    ctx.lineTo(x + offset - height, y + height)
-  }
-  ctx.strokeStyle = palette.lineStrong
-  ctx.lineWidth = 1
-  ctx.stroke()
   ctx.restore()
 }
 

@@ -4,10 +4,9 @@ import { hueColors, type Palette } from '../../session/view/palette'
 import type { PlacedDisks } from '../layout/disk-row'
 import { entranceWire, etcdWire } from '../layout/wires'
 import { LANE_HEAD } from '../layout/worker-area'
-import { trafficLabelRect } from '../planes/plane-labels'
 import { type LocationPods, type StagePod, WAITING } from '../pods/pod-index'
 import type { MachineSummary } from './machine-summaries'
-import { LABELED_MIN, type OverviewScene } from './overview-scene'
+import { LABELED_MIN, type OverviewScene, WAITING_LABEL_HEIGHT } from './overview-scene'
 import { type PaintedCell, paintCells } from './paint-cells'
 import { paintMachine } from './paint-machine'
 import { isVisible, type PaintTarget, paintBox, toScreen } from './paint-target'
@@ -28,7 +27,7 @@ export function paintOverview(
   isPlaceholder = false,
 ): void {
   const { ctx, palette, view } = target
-  ctx.fillStyle = palette.stage
+  ctx.fillStyle = palette.page
   ctx.fillRect(0, 0, view.width, view.height)
   if (!isPlaceholder) {
     paintPlanes(target, scene)
@@ -80,42 +79,27 @@ export function repaintOverview(
   paintPods(target, scene, new Set([...locations, WAITING]))
 }
 
-function planesOf({ layout, planes }: OverviewScene, palette: Palette) {
-  if (layout.tiers || layout.workerMasters) return []
-  const tone = planes.control.isDown ? 'red' : 'accent'
-  return [
-    {
-      ...planes.control,
-      rect: layout.control,
-      label: layout.controlLabel,
-      color: palette[tone],
-      fill: palette[`${tone}Soft`],
-    },
-    {
-      ...planes.traffic,
-      rect: layout.traffic,
-      label: trafficLabelRect(layout),
-      color: palette.green,
-      fill: palette.greenSoft,
-    },
-  ]
-}
+const planeColor = ({ planes }: OverviewScene, palette: Palette): string =>
+  planes.control.isDown ? palette.redSoft : palette.plane
 
 /** Covers a card and its border with the color behind it. */
 function erase({ ctx, palette, view }: PaintTarget, scene: OverviewScene, card: Rect): void {
   const { x, y, width, height } = toScreen(view, card)
-  ctx.fillStyle =
-    planesOf(scene, palette).find(({ rect }) => overlaps(rect, card))?.fill ?? palette.stage
+  ctx.fillStyle = overlaps(scene.layout.control, card)
+    ? planeColor(scene, palette)
+    : palette.cluster
   ctx.fillRect(x - 1, y - 1, width + 2, height + 2)
 }
 
 function paintPlanes(target: PaintTarget, scene: OverviewScene): void {
   const { palette, view } = target
-  for (const { name, rect, label, color, fill } of planesOf(scene, palette)) {
-    paintBox(target, toScreen(view, rect), { radius: 8, fill })
-    const bounds = inset(toScreen(view, label), 4)
-    paintText(target, name.toUpperCase(), bounds, { color, weight: 600, shrinks: true })
-  }
+  const { edge, control, controlLabel } = scene.layout
+  if (edge) paintBox(target, toScreen(view, edge), { radius: 12, fill: palette.cluster })
+  if (control.height === 0) return
+  paintBox(target, toScreen(view, control), { radius: 12, fill: planeColor(scene, palette) })
+  const { name, isDown } = scene.planes.control
+  const style = { color: isDown ? palette.red : palette.ink, weight: 600, shrinks: true }
+  paintText(target, name, inset(toScreen(view, controlLabel), 4), style)
 }
 
 function paintLanes(target: PaintTarget, { layout }: OverviewScene): void {
@@ -168,7 +152,8 @@ function paintEntrance(target: PaintTarget, scene: OverviewScene): void {
     ctx.stroke()
   }
   for (const balancer of model.balancers) {
-    for (const id of [...model.clients, ...model.masters]) connect(balancer, id, entranceWire)
+    for (const id of model.clients) connect(balancer, id, () => layout.clientWire)
+    for (const id of model.masters) connect(balancer, id, entranceWire)
   }
   for (const master of model.masters) {
     for (const member of model.etcd) connect(master, member, etcdWire)
@@ -178,7 +163,7 @@ function paintEntrance(target: PaintTarget, scene: OverviewScene): void {
     const rect = layout.machines.get(id)
     if (!rect) continue
     const at = toScreen(view, rect)
-    const isOn = layout.controlPlane !== undefined || isServing(summaries.get(id))
+    const isOn = layout.components !== undefined || isServing(summaries.get(id))
     const outline = isOn ? { stroke: palette.line } : { stroke: palette.lineStrong, dash: DASHED }
     paintBox(target, at, { radius: 10 * view.zoom, fill: palette.surface, ...outline })
     const client = at.width < CLIENT_LABEL_WIDTH_MIN ? 'You' : 'You, kubectl'
@@ -198,7 +183,7 @@ function paintProvider(target: PaintTarget, { layout, controlPlaneText }: Overvi
   const cards = [
     [layout.provider, 'cloud'],
     [layout.curtain, 'control plane'],
-    [layout.controlPlane, `The control plane ${controlPlaneText}`],
+    [layout.components && layout.apiDoor, `The control plane ${controlPlaneText}`],
   ] as const
   for (const [rect, name] of cards) {
     if (!rect) continue
@@ -215,15 +200,18 @@ function inset({ x, y, width, height }: Rect, side: number): Rect {
 function paintChips(target: PaintTarget, scene: OverviewScene): void {
   const { palette, view } = target
   const { chips, moreChips } = scene.layout
-  const paintChip = (rect: Rect, hue = 0): Rect => {
+  const paintChip = (rect: Rect): Rect => {
     const at = toScreen(view, rect)
-    paintBox(target, at, { radius: at.height / 4, fill: hueColors(palette, hue).soft })
+    paintBox(target, at, { radius: 6, fill: palette.surface, stroke: palette.line })
     return at
   }
   for (const [id, { label, rect }] of chips) {
     const { name = label, count = '', hue } = scene.progress[id] ?? {}
-    const at = paintChip(rect, hue)
-    const style = { bounds: inset(at, at.height / 5), color: palette.ink }
+    const style = {
+      bounds: inset(paintChip(rect), 5),
+      color: hueColors(palette, hue).strong,
+      weight: 600,
+    }
     paintNameAndCount(target, [name, count], style)
   }
   if (moreChips) {
@@ -261,15 +249,11 @@ function paintWaiting(target: PaintTarget, scene: OverviewScene): void {
   const { palette, view } = target
   const { waiting, magnification } = scene.layout
   const count = scene.cells.podIndex.locations.get(WAITING)?.pods.length ?? 0
-  const at = toScreen(view, waiting)
-  const box = { fill: palette.amberSoft, stroke: palette.amber, dash: DASHED }
-  if (count > 0) paintBox(target, at, { ...box, radius: 10 * view.zoom })
-  const color = count > 0 ? palette.amber : palette.muted
-  const content = count > 0 ? `${count} pending` : scene.emptyText
-  const width =
-    count > 0 ? scene.grids.waitingLabelWidth * magnification * view.zoom - 12 : at.width - 16
-  const style = { color, weight: count > 0 ? 600 : 500, shrinks: true }
-  paintText(target, content, { ...at, x: at.x + 8, width }, style)
+  const line = toScreen(view, { ...waiting, height: WAITING_LABEL_HEIGHT * magnification })
+  const isCounted = scene.cells.locations.get(WAITING)?.stacked
+  const style = { color: count > 0 ? palette.amber : palette.muted, shrinks: true }
+  if (isCounted || count === 0)
+    paintText(target, count > 0 ? `${count} Pending` : scene.emptyText, line, style)
 }
 
 function paintServices(target: PaintTarget, scene: OverviewScene): void {
@@ -280,7 +264,7 @@ function paintServices(target: PaintTarget, scene: OverviewScene): void {
     const { ready = 0, total = 0, isUnknown } = scene.services.get(key) ?? {}
     const isEntryPoint = key.startsWith('/')
     const outline =
-      ready > 0 ? { stroke: palette.accent } : { stroke: palette.lineStrong, dash: DASHED }
+      ready > 0 ? { stroke: palette.line } : { stroke: palette.lineStrong, dash: DASHED }
     paintBox(target, at, {
       radius: at.height / (isEntryPoint ? 4 : 2),
       fill: palette.surface,
@@ -291,7 +275,7 @@ function paintServices(target: PaintTarget, scene: OverviewScene): void {
     const none = isEntryPoint ? 'no address' : 'no endpoints'
     const share =
       ready === 0 && (isEntryPoint || total === 0) ? none : isEntryPoint ? '' : `${ready}/${total}`
-    const style = { bounds, color: palette.accent, weight: 600 }
+    const style = { bounds, color: palette.ink, weight: 600 }
     paintNameAndCount(target, [name, isUnknown ? '' : share], style)
   }
 }

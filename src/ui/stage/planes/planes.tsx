@@ -1,65 +1,71 @@
 import './planes.css'
-import { OctagonX } from 'lucide-react'
-import type { CSSProperties } from 'react'
-import type { Rect } from '../../base/rect'
 import { useSession } from '../../session/owners/contexts'
 import { useValue } from '../../session/sources/hooks'
 import { Card } from '../cards/card'
-import { LABEL_LINE_WIDTH } from '../layout/top-row'
 import { useStageContext } from '../stage-context'
-import { type PlaneLabel, planeLabelsOf, trafficLabelRect } from './plane-labels'
+import { NO_QUORUM, planeLabelsOf } from './plane-labels'
 
-/** The tinted areas behind the control plane and behind the traffic. Masters among the workers have none. */
+/** A label of this height has its note below its name. */
+const TWO_LINES_HEIGHT = 32
+/** A label of this height keeps the plane's name above “No quorum”. */
+const THREE_LINES_HEIGHT = 72
+
+/** The cluster's shape, the control plane's tinted part of it, and their names. */
 export function Planes() {
   const { layout } = useStageContext()
-  const { control, traffic } = useValue(planeLabelsOf(useSession()))
+  const { control, trafficNote } = useValue(planeLabelsOf(useSession()))
+  const { edge, controlLabel, trafficLabel, wantsLabel, rows, magnification } = layout
+  const height = controlLabel.height / magnification
+  const isOneLine = height < TWO_LINES_HEIGHT
   return (
     <>
-      {!layout.workerMasters && (
-        <Plane id="control" label={control} labelRect={layout.controlLabel} />
-      )}
-      <Plane id="traffic" label={traffic} labelRect={trafficLabelRect(layout)} />
-    </>
-  )
-}
-
-const TWO_LINES_HEIGHT = 29
-const LINE_HEIGHT_MAX = 20
-
-interface Props {
-  readonly id: 'control' | 'traffic'
-  readonly label: PlaneLabel
-  readonly labelRect: Rect
-}
-
-function Plane({ id, label: { name, note, isDown, isAtRisk }, labelRect }: Props) {
-  const { layout } = useStageContext()
-  const hasTwoLines = labelRect.height / layout.magnification >= TWO_LINES_HEIGHT
-  // A short line has room for either, and the margin matters more than the name.
-  const isShort = id === 'control' && !hasTwoLines && labelRect.width < LABEL_LINE_WIDTH
-  const hidesName = isShort && isAtRisk
-  return (
-    <div data-testid="plane" data-plane={id} data-down={isDown} data-at-risk={isAtRisk}>
-      <Card rect={layout[id]}>
-        <div className="plane" />
+      <Card rect={edge} isMagnified>
+        <div className="cluster-shape" data-testid="cluster-edge" />
       </Card>
-      <Card rect={labelRect} isMagnified>
-        <p
-          className={`plane-label ${hasTwoLines ? 'flex flex-col justify-center' : 'fitting'}`}
-          style={
-            { '--line-height': `${Math.min(LINE_HEIGHT_MAX, labelRect.height)}px` } as CSSProperties
-          }
+      {layout.control.height > 0 && (
+        <div
+          data-testid="plane"
+          data-plane="control"
+          data-down={control.isDown}
+          data-at-risk={control.isAtRisk}
         >
-          <b
-            className={hidesName ? 'sr-only' : 'pointer-events-auto'}
-            data-noun={id === 'control' ? 'control plane' : id}
-          >
-            {isDown && <OctagonX size={14} aria-hidden />}
-            {name}
-          </b>
-          <span>{note}</span>
+          <Card rect={layout.control} isMagnified>
+            <div className="plane" data-partial={layout.control.width < edge!.width || undefined} />
+          </Card>
+          {controlLabel.height > 0 && (
+            <Card rect={controlLabel} isMagnified>
+              <p className={`plane-label ${isOneLine ? 'fitting' : ''}`}>
+                {control.name === NO_QUORUM && height >= THREE_LINES_HEIGHT && (
+                  <span className="text-[13px] font-semibold">Control plane </span>
+                )}
+                <b data-noun="control plane">{control.name}</b> <span>{control.note}</span>
+              </p>
+            </Card>
+          )}
+        </div>
+      )}
+      <Card rect={wantsLabel} isMagnified>
+        <p className="column-heading">You want</p>
+      </Card>
+      <Card rect={trafficLabel} isMagnified>
+        <p
+          className={`traffic-label ${rows ? '' : 'fitting'}`}
+          data-testid="plane"
+          data-plane="traffic"
+        >
+          {trafficNote ? (
+            <b data-noun="traffic" data-tone={trafficNote.tone}>
+              {trafficNote.text}
+            </b>
+          ) : rows ? (
+            rows.all.some(({ cards }) => cards[0]) && (
+              <span className="column-heading">Services</span>
+            )
+          ) : (
+            <span data-noun="cluster">Cluster</span>
+          )}
         </p>
       </Card>
-    </div>
+    </>
   )
 }

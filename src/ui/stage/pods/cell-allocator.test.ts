@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { layOutStage } from '../layout/stage-layout'
+import type { Rect } from '../../base/rect'
+import { layOutTiles } from '../layout/tiles-layout'
 import { CellAllocator } from './cell-allocator'
 import type { PodIndex } from './pod-index'
 
@@ -7,14 +8,14 @@ const workers = ['worker-1', 'worker-2', 'worker-3']
 const stage = { clients: [], balancers: [], masters: ['master-1'], workers, masterLines: 0 }
 
 /** Returns a function that places pods, given as one letter each. Capitals are terminating. */
-function allocator(width: number, height: number, ownerName = 'web') {
-  const layout = layOutStage({ ...stage, width, height, zones: new Map(), services: ['web'] })
+function allocator(width: number, height: number) {
+  const layout = layOutTiles({ ...stage, width, height, zones: new Map(), services: ['web'] })
   const cells = new CellAllocator()
   return (names: readonly string[], revision?: object) => {
     const podsOn = (location: string, index: number) =>
       Array.from(names[index] ?? '', (name) => {
         const metadata = name < 'a' ? { deletionTimestamp: 'now' } : {}
-        return { key: name.toLowerCase(), location, revision, ownerName, pod: { metadata } }
+        return { key: name.toLowerCase(), location, revision, pod: { metadata } }
       })
     const all = workers.map((location, index) => ({ location, pods: podsOn(location, index) }))
     const index = {
@@ -41,12 +42,11 @@ it.each([
 it('closes the gaps that a rollout leaves', () => {
   const place = allocator(984, 483)
   place(['ABcd'], {})
+  const corners = (rects: readonly Rect[]) => rects.map(({ x, y }) => [x, y])
   const first = place(['ABcd'], {})('ab')
-  expect(place(['cd'])('cd')).toEqual(first)
+  expect(corners(place(['cd'])('cd'))).toEqual(corners(first))
 })
 
-it('keeps tiles on a low worker, and widens them for a long name', () => {
-  expect(allocator(984, 370)(['a', 'b', 'c'])('a')[0]!.height).toBeGreaterThanOrEqual(36)
-  const [cell] = allocator(984, 483, 'recommendationservice')(['a', 'b', 'c'])('a')
-  expect(cell!.width).toBeGreaterThan(200)
+it('keeps tiles on a low worker', () => {
+  expect(allocator(984, 370)(['a', 'b', 'c'])('a')[0]!.height).toBeGreaterThanOrEqual(72)
 })

@@ -1,16 +1,12 @@
 import { groupBy } from '../../../std/group-by'
 import type { Rect } from '../../base/rect'
-import type { CellSize } from '../../marks/pod-name'
+import type { CellSize } from '../layout/cell-grid'
 import {
   type CellGrid,
-  type CellNeeds,
   cellRect,
-  cellSizesFor,
-  chooseCellSize,
-  chooseCells,
   gridCapacity,
   masterGrid,
-  type RowSize,
+  stackGrid,
   tallGrid,
   waitingGrid,
   workerBody,
@@ -18,12 +14,17 @@ import {
 } from '../layout/cell-grid'
 import { tierOf } from '../layout/component-slots'
 import type { FineGrid } from '../layout/fine-grid'
-import { DEFAULT_TEXT_SIZE, estimateWidth } from '../layout/sizes'
 import { Slots } from '../layout/slots'
 import { type CellItem, stackPods } from '../layout/stacks'
 import type { StageLayout } from '../layout/stage-layout'
 import { RowCells } from '../rows/row-cells'
-import { type LocationPods, type PodIndex, type StagePod, WAITING } from './pod-index'
+import {
+  type LocationPods,
+  MOVING_PODS_MAX,
+  type PodIndex,
+  type StagePod,
+  WAITING,
+} from './pod-index'
 
 /** A cell on the stage, which shows one pod or a stack of pods. */
 export interface Cell {
@@ -59,12 +60,11 @@ export interface Cells {
 }
 
 /**
- * The grid and cell size for a machine or the waiting area. `body` is set only for workers, whose
+ * The grid for a machine or the waiting area. `body` is set only for workers, whose
  * cell size can vary.
  */
 interface Plan {
   readonly grid: CellGrid
-  readonly size: CellSize
   readonly body?: Rect
 }
 
@@ -137,7 +137,7 @@ export class CellAllocator {
           stacked: this.#stack(pods, gridCapacity(plan.grid), { isNewLayout, isResized }),
         })
     }
-    const crowdedPlan = this.#planCrowded(all.filter(isCrowded), layout)
+    const crowdedPlan = this.#planCrowded(all.filter(isCrowded))
     const locations = new Map<string, LocationCells>()
     for (const planned of all) {
       const { body } = planned.plan
@@ -163,18 +163,12 @@ export class CellAllocator {
     masters: readonly string[],
   ): (location: string) => Plan | undefined {
     const isMaster = new Set(masters)
-    let [maxPods, livePods, longest] = [0, 0, '']
-    let body: Rect | undefined
+    let [maxPods, livePods] = [0, 0]
     for (const [location, { pods }] of podIndex.locations) {
       const rect = layout.machines.get(location)
       if (!rect || isMaster.has(location)) continue
       maxPods = Math.max(maxPods, pods.length)
-      const lasting = pods.filter(isLasting)
-      livePods += lasting.length
-      for (const { ownerName } of lasting)
-        if (ownerName.length > longest.length) longest = ownerName
-      const own = workerBody(layout, location)
-      if (!body || own.height <= body.height) body = own
+      livePods += pods.filter(isLasting).length
     }
     // If a worker fails, the others share its pods, though not quite evenly.
     const { lefts, bottoms } = layout.workerGrid
@@ -186,9 +180,8 @@ export class CellAllocator {
     const needs = {
       present: this.#present,
       reserved: this.#room,
-      nameEm: estimateWidth(longest) / DEFAULT_TEXT_SIZE,
+      allowsCubes: podIndex.count <= MOVING_PODS_MAX,
     }
-    const [size, chosen] = body ? chooseCells(body, needs, cellSizesFor(body, layout)) : []
     return (location) => {
       if (
         location === WAITING
@@ -196,33 +189,29 @@ export class CellAllocator {
           : tierOf(layout, location)?.hasPods === false
       )
         return undefined
-      if (location === WAITING) return { grid: waitingGrid(layout), size: 'small' }
+      if (location === WAITING) return { grid: waitingGrid(layout) }
       const rect = layout.machines.get(location)
       if (!rect) return undefined
       const columnsMax = layout.tiers && podIndex.locations.get(location)?.pods.length
-      if (isMaster.has(location))
-        return { grid: masterGrid(rect, layout, columnsMax), size: 'small' }
-      return workerPlan(workerBody(layout, location), size ?? 'small', chosen)
+      if (isMaster.has(location)) return { grid: masterGrid(rect, layout, columnsMax) }
+      const body = workerBody(layout, location)
+      return { grid: workerGrid(body, needs), body }
     }
   }
 
   /**
    * Plans one cell size for all workers with stacks: the largest that the fullest of them allows.
    */
-  #planCrowded(crowded: readonly Planned[], layout: StageLayout): (body: Rect) => Plan {
-    const first = crowded[0]?.plan.body
+  #planCrowded(crowded: readonly Planned[]): (body: Rect) => Plan {
     const items = crowded.map(({ stacked }) => stacked.items)
     const cells = Math.max(...items.map(({ length }) => length))
     const pods = Math.max(...items.flat().map((item) => item.pods.length))
     this.#crowdedRoom = steadyRoom(this.#crowdedRoom, cells)
-    const size = first
-      ? chooseCellSize(first, this.#crowdedRoom, cellSizesFor(first, layout))
-      : 'small'
     // Tall cells would move and enlarge the single pods of other workloads.
     const hasOnlyStacks = items.flat().every(({ name }) => name !== undefined)
     return (body) => {
       const grid = hasOnlyStacks && tallGrid(body, { cells, pods })
-      return grid ? { grid, size: 'tall', body } : workerPlan(body, size)
+      return { grid: grid || stackGrid(body, this.#crowdedRoom), body }
     }
   }
 
@@ -243,7 +232,7 @@ export class CellAllocator {
     return { from, capacity, items, hasStacks, slots: old?.slots ?? new Slots() }
   }
 
-  #assignCells(stacked: Stacked, { grid, size }: Plan): LocationCells {
+  #assignCells(stacked: Stacked, { grid }: Plan): LocationCells {
     const { items, slots, from } = stacked
     const entry = this.#entries.get(from.location)
     if (entry && entry.stacked === stacked && sameGrid(entry.grid, grid)) return entry.result
@@ -253,7 +242,7 @@ export class CellAllocator {
     slots.sync(items.map(({ id }) => id))
     slots.compact(gridCapacity(grid))
     const cells = items.map(({ id, pods, name }) => {
-      const { scale, squares } = grid
+      const { scale, squares, size } = grid
       return { id, pods, name, size, scale, squares, rect: cellRect(grid, slots.get(id)!) }
     })
     const result = { cells, byPod: cellsByPod(cells), stacked: stacked.hasStacks }
@@ -275,10 +264,6 @@ const isLasting = ({ pod }: StagePod): boolean =>
 /** Cells shrink when they must, but grow again only when half of them are spare. */
 const steadyRoom = (room: number, needed: number): number =>
   2 * needed <= room ? needed : Math.max(room, needed)
-
-function workerPlan(body: Rect, size: RowSize, needs?: CellNeeds): Plan {
-  return { grid: workerGrid(body, size, needs), size, body }
-}
 
 function sameGrid(a: CellGrid, b: CellGrid): boolean {
   return (

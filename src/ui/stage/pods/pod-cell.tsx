@@ -6,15 +6,15 @@ import { usePodQueue } from '../../kinds/load/bottlenecks'
 import { isHighUse, leadingUse, podUseOf, type ResourceUse } from '../../kinds/load/usage'
 import { useNamespacePrefix } from '../../kinds/objects/name-index'
 import { nameParts } from '../../kinds/pod/names'
-import { podToneClass } from '../../marks/pod-icon'
+import { useCountdown } from '../../marks/timer-hooks'
 import { UsageBar } from '../../marks/usage-bar'
 import type { Sample } from '../../session/objects/metrics-query'
 import { useSession } from '../../session/owners/contexts'
 import { useAll } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
+import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
 import { usageTitle } from '../load/pod-usage'
 import { usePodRate } from '../requests/pod-rate'
-import { RowPod } from '../rows/row-pod'
 import { StageItem } from '../stage-item'
 import { placedAt } from '../surface/placement'
 import type { Cell } from './cell-allocator'
@@ -33,6 +33,9 @@ interface Props {
   readonly timer?: LabTimer
   /** The pod's latest metrics. Undefined if there are none, or if the stage has too many pods. */
   readonly sample?: Sample
+  /** True if the picture names the pod's workload elsewhere. */
+  readonly isOwnerKnown: boolean
+  readonly showsRate: boolean
 }
 
 /**
@@ -48,10 +51,13 @@ export function podSubject(key: string): Subject {
  * The cell of a single pod. The DOM element is reused when the pod is bound, so that it slides from
  * the waiting area to its node.
  */
-export const PodCell = memo(function PodCell({ cell, detail, timer, sample }: Props) {
+export const PodCell = memo(function PodCell(props: Props) {
+  const { cell, detail, timer, sample, isOwnerKnown, showsRate } = props
   const entry = cell.pods[0]!
   const { pod, view, matchesFilter, mismatch } = entry
-  const rate = usePodRate(entry.key)
+  const rate = usePodRate(showsRate ? entry.key : undefined)
+  const evictedIn = useCountdown(timer?.id.startsWith('toleration ') ? timer.endMicros : undefined)
+  const hidesCause = spoilersStore.use(hidesExplanations)
   const queue = usePodQueue(entry.key)
   const prefix = useNamespacePrefix(pod.metadata.namespace, pod.metadata.name, nameParts(pod).head)
   const { size } = cell
@@ -66,27 +72,22 @@ export const PodCell = memo(function PodCell({ cell, detail, timer, sample }: Pr
       data-detail={detail > 1 || undefined}
       data-dim={!matchesFilter || undefined}
       data-truth={mismatch}
-      className={`pod-cell ${podToneClass(view.state)}`}
-      // A tile's tags reach into the row above it.
-      style={{ ...placedAt(cell.rect, cell.scale), zIndex: Math.round(cell.rect.y) }}
+      className="pod-cell"
+      style={placedAt(cell.rect, cell.scale)}
     >
       {detail > 1 ? (
         <Detail maxFactor={detail} available={cell.rect} lines={podDetailLines(entry)}>
           <PodDetail entry={entry} />
         </Detail>
-      ) : size === 'row' ? (
-        <RowPod cell={cell} timer={timer} rate={rate} queue={queue} />
       ) : (
         <PodLabel
           entry={entry}
-          prefix={prefix}
-          timer={timer}
           size={size}
-          canWrap={!!pod.spec.nodeName}
           width={cell.rect.width / cell.scale}
-          note={view.state === 'off' ? undefined : rate}
-          use={use}
-          queue={queue}
+          height={cell.rect.height / cell.scale}
+          isOwnerKnown={isOwnerKnown}
+          prefix={prefix}
+          load={{ evictedIn, queue, hidesCause, note: rate, isThrottled: use?.isThrottled }}
         />
       )}
       {leading && <PodUsageBar owner={entry.owner} use={leading} />}
@@ -105,6 +106,8 @@ function PodUsageBar({ owner, use }: { readonly owner: string; readonly use: Res
 function sameProps(a: Props, b: Props): boolean {
   return (
     a.detail === b.detail &&
+    a.isOwnerKnown === b.isOwnerKnown &&
+    a.showsRate === b.showsRate &&
     a.timer === b.timer &&
     a.sample === b.sample &&
     a.cell.pods[0] === b.cell.pods[0] &&

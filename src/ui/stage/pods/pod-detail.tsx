@@ -3,9 +3,10 @@ import { formatCount } from '../../base/words'
 import { type ContainerView, containerViews } from '../../kinds/pod/container-view'
 import { podIp } from '../../kinds/pod/phase'
 import { CountdownText } from '../../marks/countdown'
-import { CELL_ICON, PodIcon } from '../../marks/pod-icon'
-import { RevisionTag } from '../../marks/revision-tag'
+import { cubeOf } from '../../marks/looks'
+import { Cube } from '../../marks/pod-cube'
 import type { StagePod } from './pod-index'
+import { isOld } from './pod-status'
 
 /**
  * The content of a pod cell at the detail zoom level: the pod's status, and each container's state,
@@ -17,8 +18,8 @@ export function PodDetail({ entry }: { readonly entry: StagePod }) {
   return (
     <>
       <span className="detail-title">
-        <PodIcon view={view} />
-        {entry.revision && <RevisionTag {...entry.revision} />}
+        <Cube look={cubeOf(view, isOld(entry))} size={16} />
+        {entry.revision?.text}
         <b className="detail-word">{pod.metadata.name}</b>
         <span className="shrink-0">{view.word}</span>
       </span>
@@ -66,7 +67,7 @@ function ContainerLine({ view }: { readonly view: ContainerView }) {
   const Icon = STATE_ICONS[state]
   return (
     <span className="detail-line" title={container.image} data-noun="container">
-      <Icon size={11} {...CELL_ICON} />
+      <Icon size={11} strokeWidth={2.5} aria-hidden className="shrink-0" />
       <span className="detail-word">{container.name}</span>
       <span className="shrink-0">{word}</span>
       <span className="shrink-0 tabular-nums">{restartsText(view)}</span>

@@ -1,10 +1,11 @@
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
 import type { Rect } from '../../base/rect'
 import { useTimers } from '../../marks/timer-hooks'
 import { usePodSamples } from '../../session/objects/metrics'
 import type { MountedParts } from '../cards/mounted-parts'
+import { useShowsRates } from '../requests/pod-rate'
 import { StackCell } from '../stacks/stack-cell'
-import { useCells } from '../stage-context'
+import { useCells, useStageContext } from '../stage-context'
 import { placedAt } from '../surface/placement'
 import type { Cell, Cells } from './cell-allocator'
 import { PodCell } from './pod-cell'
@@ -34,6 +35,8 @@ export function PodLayer({ mounted }: { readonly mounted: MountedParts }) {
   const samples = usePodSamples(useMemo(() => namespacesOf(animated), [animated]))
   const timers = useTimers()
   const layer = useTravel(animated)
+  const showsRate = useShowsRates()
+  const namesOwner = useNamedOwners()
   return (
     <div ref={layer} className="pod-layer" data-animated={isAnimated}>
       {ghosts.map(({ id, rect }) => (
@@ -48,13 +51,25 @@ export function PodLayer({ mounted }: { readonly mounted: MountedParts }) {
             detail={detail}
             timer={timers.get(`pod:${cell.id}`)}
             sample={samples?.get(cell.id)}
+            isOwnerKnown={namesOwner(cell)}
+            showsRate={showsRate}
           />
         ) : (
-          <StackCell key={cell.id} cell={cell} detail={detail} />
+          <StackCell key={cell.id} cell={cell} detail={detail} isOwnerKnown={namesOwner(cell)} />
         ),
       )}
     </div>
   )
+}
+
+/** Returns whether the picture shows a cell's workload: by its row, or because there is only one. */
+function useNamedOwners(): (cell: Cell) => boolean {
+  const { views, layout } = useStageContext()
+  const only = useSyncExternalStore(views.chains.subscribe, () => {
+    const [first, second] = views.chains.get().filter(({ root }) => root.progress)
+    return second ? undefined : first?.root.key
+  })
+  return ({ pods: [pod], rect }) => (layout.rows ? rect.y > layout.workersTop : pod!.owner === only)
 }
 
 /**

@@ -20,6 +20,13 @@ export interface FailureMark {
   readonly caption?: Rect
 }
 
+interface Surroundings {
+  readonly stageWidth: number
+  readonly selection: Subject | undefined
+  /** The cards that no caption may cover. */
+  readonly cards?: readonly Rect[] | undefined
+}
+
 const CROSS_SIZE = 15
 const CROSS_OFFSET = 3
 const LINE_HEIGHT = 16
@@ -35,7 +42,7 @@ function beforeEnd(points: readonly Point[]): Point {
 export function placeFailureMarks(
   flows: Flows,
   edges: ReadonlyMap<string, StageEdge> | undefined,
-  { stageWidth, selection }: { stageWidth: number; selection: Subject | undefined },
+  { stageWidth, selection, cards = [] }: Surroundings,
 ): readonly FailureMark[] {
   const marks: FailureMark[] = []
   for (const id of Object.keys(flows).sort()) {
@@ -55,7 +62,8 @@ export function placeFailureMarks(
     const { x, y } = room ?? { ...center, x: center.x - width / 2 }
     const left = Math.max(0, Math.min(x, stageWidth - width))
     const rect = { x: left, y: y - LINE_HEIGHT / 2, width, height: LINE_HEIGHT }
-    const isCovering = marks.some(({ caption }) => caption && overlaps(caption, rect))
+    const taken = [...cards, ...marks.flatMap(({ caption }) => caption ?? [])]
+    const isCovering = taken.some((other) => overlaps(other, rect))
     const corner = { x: point.x - CROSS_SIZE / 2, y: point.y - CROSS_SIZE / 2 }
     const cross = { ...corner, width: CROSS_SIZE, height: CROSS_SIZE }
     // A card that is down says so itself.

@@ -46,12 +46,12 @@ export function FlowWire({ edge, className = '', children, ...rest }: Props) {
 
 const hundredths = (value = 0) => Math.round(value * 100) / 100
 
-const IDLE_WIDTH = 1.25
-const WIDTH_MAX = 4
+const IDLE_WIDTH = 1.5
+const WIDTH_MAX = 3
 const CROWDED_WIDTH_SHARE = 0.75
 
 /** The width grows in steps of half a pixel, so that a fluctuating rate rarely repaints the wire. */
 function strokeWidthOf(flow: Flow | undefined): number {
   if (!flow) return IDLE_WIDTH
-  return Math.min(WIDTH_MAX, 2 + Math.floor(2 * Math.log10(1 + flow.perSecond)) / 2)
+  return Math.min(WIDTH_MAX, 2 + Math.floor(Math.log10(1 + flow.perSecond)) / 2)
 }

@@ -29,7 +29,7 @@ export function MoveButton({ stream: { name, url } }: { readonly stream: Traffic
   return (
     <button
       type="button"
-      className="visitors-note visitors-move"
+      className="btn visitors-move"
       title={`Send the visitors to ${entrance.id} at ${target.url}`}
       onClick={() => void startVisitors(session, { name, ...target })}
     >

@@ -19,6 +19,7 @@ export default function RequestMarks({ geometry }: Props) {
   const selection = uiStore.use((state) => state.selection)
   const marks = placeFailureMarks(flows, useEdges(geometry), {
     stageWidth: geometry.width,
+    cards: geometry.cards,
     selection,
   })
   const covered = marks.flatMap(({ cross, caption }) => (caption ? [cross, caption] : cross))

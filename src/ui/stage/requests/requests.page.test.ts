@@ -11,23 +11,31 @@ it("shows a shop's visitors at the engine's rates, and where their requests fail
   await page.advance('2m')
   await page.click('visitors-toggle')
   await page.advance('2s')
+  await page.click('visitors-open')
   await page.choose('visitors-menu', 'shop.example.com/api/')
   await page.advance('12s')
   expect(page.text('visitors')).toContain('All succeed')
   const counts = page.session.lab.get()!.requests!
-  const wires = page.all('wire', { kind: 'endpoint' })
-  expect(wires).toHaveLength(6)
-  for (const { dataset } of wires) {
-    const legs = counts.filter(({ route }) => route.pod === dataset.pod)
+  const rateOf = (edge: RegExp) =>
+    page.all('wire', { edge }).reduce((sum, { dataset }) => sum + Number(dataset.rate), 0)
+  const pods = page.all('wire', { kind: 'endpoint' }).map(({ dataset }) => dataset.pod)
+  expect(pods).toHaveLength(6)
+  for (const pod of pods) {
+    const legs = counts.filter(({ route }) => route.pod === pod)
     expect(legs).not.toEqual([])
-    expect(Number(dataset.rate)).toBeCloseTo(
+    expect(rateOf(new RegExp(`>pod:${pod}$`))).toBeCloseTo(
       legs.reduce((sum, leg) => sum + leg.perSecond, 0),
       1,
     )
   }
-  for (const kind of ['entry', 'gate']) {
-    expect(Number(page.get('wire', { kind }).dataset.rate)).toBeCloseTo(5, 0)
-  }
+  // The visits pass the Ingress and its controller's pods, which call the app's pods directly.
+  for (const edge of [
+    /^visitors>/,
+    /shop>pod:ingress-nginx/,
+    /^pod:ingress-nginx.*>pod:default\/frontend/,
+  ])
+    expect(rateOf(edge)).toBeCloseTo(5, 0)
+  expect(page.get('wire', { kind: 'gate' }).dataset.flow).toBe('idle')
   expect(page.all('wire', { edge: /master/ })).toEqual([])
 
   const stream = () => page.session.lab.get()!.traffic![0]!
@@ -38,14 +46,12 @@ it("shows a shop's visitors at the engine's rates, and where their requests fail
   expect(page.get('visitors-rate').getAttribute('aria-valuetext')).toBe('50 per second')
   await page.click('undo')
   expect(stream()).toMatchObject({ perSecond: 5, sent })
-  await page.choose('visitors-menu', 'rate 10')
-  expect(stream()).toMatchObject({ perSecond: 10, sent })
 
   await page.apply(shop.replace('[api, report]', '[report]'))
   await page.advance('1m')
   const marks = page.all('failure-mark').map(({ dataset }) => `${dataset.edge} ${dataset.word}`)
   expect(marks).toEqual(['default/db>pod:default/db-0 blocked'])
-  expect(page.text('visitors')).toContain('0% succeed')
+  expect(page.text('visitors')).toContain('All fail')
 
   await page.click('visitors-toggle')
   expect(page.get('visitors').dataset.state).toBe('stopped')

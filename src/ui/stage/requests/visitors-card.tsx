@@ -1,6 +1,7 @@
 import './visitors-card.css'
-import { ChevronDown, CircleX, Clock, TriangleAlert, Users } from 'lucide-react'
-import { Suspense, useMemo, useState } from 'react'
+import { ChevronDown, Users } from 'lucide-react'
+import type { CSSProperties } from 'react'
+import { Suspense, useMemo, useRef, useState } from 'react'
 import type { TrafficState } from '../../../lab/state'
 import { hasFailed } from '../../../lab/traffic/browser'
 import { Button } from '../../base/controls/button'
@@ -34,89 +35,99 @@ import { isBrowserOpenOf } from '../../session/view/browser-state'
 import { openDialog } from '../../session/view/ui-state'
 import { offersWhatIf } from '../../session/work/what-if'
 import { MoveButton, useGoneText } from './move-button'
+import { useShowsRatesOnHover } from './pod-rate'
 import { RateSlider } from './rate-slider'
 
 const VisitorsNote = lazyComponent(() => import('../calls/visitors-note'))
 
-/**
- * The card of the app's users: the rate and results of a traffic stream, and the button that starts
- * or stops it. It fills its parent, whose size decides the layout.
- */
-export function VisitorsCard() {
+interface Props {
+  /** Where the opened card stands, relative to the closed one. By default it grows downward. */
+  readonly openStyle?: CSSProperties | undefined
+  /** Whether the slider also stands on the closed card, if that is wide enough. */
+  readonly hasSlider?: boolean | undefined
+}
+
+/** The card of the app's users. It shows their result, and a press opens their address and rate. */
+export function VisitorsCard({ openStyle, hasSlider }: Props) {
   const session = useSession()
   const { lab } = session
-  const streams = useValue(useMemo(() => deriveAsIs([lab], () => lab.get()?.traffic), [lab]))
+  useValue(useMemo(() => deriveAsIs([lab], () => lab.get()?.traffic), [lab]))
   useValue(visitorsOf(session))
   visitorChoiceStore.use()
   const allDown = useValue(servicesDownOf(session))
   const [preview, setPreview] = useState<number>()
+  const [isPressed, setPressed] = useState(false)
+  const head = useRef<HTMLButtonElement>(null)
+  const pointing = useShowsRatesOnHover()
   const stream = shownStream(session)
   const visit = stream ?? nextVisit(session)
   const hasLoadFailed = useLab((state) => state?.browser?.loads.slice(-1).some(hasFailed), [])
-  const ownText = hasLoadFailed ? 'Load failed' : 'Only you'
-  const idleText = useValue(isBrowserOpenOf(session)) ? ownText : 'No requests'
+  const isBrowserOpen = useValue(isBrowserOpenOf(session))
   // The note needs the app's graph, whose code would compete with the engine's download.
   const isEngineLoaded = useIsEngineLoaded()
   const goneText = useGoneText(stream)
   if (!visit) return null
+
   // Whether the front door works shows in the visits themselves, a moment later.
   const isAhead =
     allDown &&
     stream?.ended.failed === 0 &&
-    enteredServices(session.lab.get(), stream.name).some((key) => allDown.includes(key))
+    enteredServices(lab.get(), stream.name).some((key) => allDown.includes(key))
   const down = isAhead ? undefined : allDown
   const summary = stream && visitSummary(stream, down !== undefined)
+  const ownText = isBrowserOpen && (hasLoadFailed ? 'Load failed' : 'Only you')
   const perSecond = preview ?? visit.perSecond
-  const isInside = visit.from !== 'internet'
-  const others = (streams?.length ?? 0) - 1
-  const address = `${addressText(visit.url)}${others > 0 ? ` +${others}` : ''}`
-  // The host is cut first, because addresses mostly differ by their paths.
-  const [host = ''] = address.split(/(?<![:/])\//)
   const explanation = explainVisit(visit)
-  const paths = visit.otherUrls?.length ? `${1 + visit.otherUrls.length} paths` : undefined
+  // Visitors whose address is gone need the button that moves them.
+  const isOpen = isPressed || !!goneText
+  const toggleStream = () => {
+    // Start is about to be removed, and then can neither keep the focus nor report the pointer's leaving.
+    if (!isOpen) head.current?.focus()
+    pointing.onPointerLeave()
+    void (stream ? stopVisitors : startVisitors)(session)
+  }
   return (
-    <div className="visitors-frame nopan">
+    <div className="visitors-frame nopan" data-open={isOpen || undefined}>
       <fieldset
+        {...pointing}
         className="visitors"
+        style={isOpen ? openStyle : undefined}
         aria-label="Visitors"
         title={explanation}
         aria-description={explanation}
         data-testid="visitors"
         data-noun="visitors"
         data-state={summary?.state ?? 'stopped'}
+        onKeyDown={(event) => {
+          if (event.key !== 'Escape' || !isPressed) return
+          event.stopPropagation()
+          setPressed(false)
+          head.current?.focus()
+        }}
       >
-        <span className="visitors-name">
-          {summary?.state === 'failing' ? (
-            <CircleX size={15} aria-hidden className="text-red" />
-          ) : summary?.state === 'slow' ? (
-            <Clock size={15} aria-hidden className="text-amber" />
-          ) : summary?.state === 'partial' ? (
-            <TriangleAlert size={15} aria-hidden className="text-amber" />
-          ) : (
-            <Users size={15} aria-hidden />
-          )}
-          <b>
-            {isInside && <span className="visitors-from">From </span>}
-            {isInside ? 'inside' : 'Visitors'}
-          </b>
-          <span className="visitors-rate">{(stream || preview) && `${perSecond}/s`}</span>
-          {paths && <span className="visitors-paths">{paths}</span>}
-        </span>
-        <MenuButton
-          label={`${address}: change the address or rate`}
-          className="visitors-address"
-          testId="visitors-menu"
-          groups={() => visitorsMenu(session)}
+        <button
+          ref={head}
+          type="button"
+          className="visitors-head"
+          aria-expanded={isOpen}
+          data-testid="visitors-open"
+          onClick={() => setPressed(!isPressed)}
         >
-          <span>
-            <span className="truncate">{host}</span>
-            <span className="max-w-2/3 shrink-0 truncate">{address.slice(host.length)}</span>
+          <Users size={15} aria-hidden />
+          <span className="visitors-name">
+            {visit.from === 'internet' ? 'Visitors' : 'From inside'}
+          </span>{' '}
+          <b className="visitors-result">{goneText ?? summary?.share ?? ownText}</b>
+          <ChevronDown size={15} aria-hidden />
+        </button>
+        {isOpen && <AddressMenu visit={visit} />}
+        {(isOpen || hasSlider) && (
+          <span className="visitors-rate">
+            <RateSlider perSecond={perSecond} onPreview={setPreview} />
+            <span>{perSecond}/s</span>
           </span>
-          <ChevronDown size={13} aria-hidden />
-        </MenuButton>
-        <RateSlider perSecond={perSecond} onPreview={setPreview} />
-        <span className="visitors-share">{goneText ?? summary?.share ?? idleText}</span>
-        <span className="visitors-detail">{summary?.detail}</span>
+        )}
+        {isOpen && summary?.detail && <span className="text-muted">{summary.detail}</span>}
         {stream && goneText && <MoveButton stream={stream} />}
         <Suspense>
           {stream && isEngineLoaded && !goneText && (session.spec.calls || down) && (
@@ -126,20 +137,43 @@ export function VisitorsCard() {
               answered={stream.answered}
               down={down}
               allSucceed={summary?.state === 'partial'}
+              isOpen={isOpen}
             />
           )}
         </Suspense>
-        <Button
-          className={stream ? '' : 'btn-primary'}
-          aria-label={stream ? 'Stop visitors' : 'Start visitors'}
-          onClick={() => void (stream ? stopVisitors : startVisitors)(session)}
-          data-testid="visitors-toggle"
-        >
-          {stream ? 'Stop' : 'Start'}
-        </Button>
-        <WhatIfButton />
+        {isOpen && <WhatIfButton />}
+        {(isOpen || !stream) && (
+          <Button
+            className={stream ? '' : 'btn-primary'}
+            aria-label={stream ? 'Stop visitors' : 'Start visitors'}
+            onClick={toggleStream}
+            data-testid="visitors-toggle"
+          >
+            {stream ? 'Stop' : 'Start'}
+          </Button>
+        )}
       </fieldset>
     </div>
+  )
+}
+
+type Visit = Pick<TrafficState, 'from' | 'url' | 'otherUrls'>
+
+function AddressMenu({ visit: { url, otherUrls = [] } }: { readonly visit: Visit }) {
+  const session = useSession()
+  const others = (session.lab.get()?.traffic?.length ?? 0) - 1
+  const address = `${addressText(url)}${others > 0 ? ` +${others}` : ''}`
+  return (
+    <MenuButton
+      label={`${address}: change the address`}
+      className="visitors-address"
+      testId="visitors-menu"
+      groups={() => visitorsMenu(session)}
+    >
+      <span className="truncate">{address}</span>
+      {otherUrls[0] && <span>{1 + otherUrls.length} paths</span>}
+      <ChevronDown size={13} aria-hidden />
+    </MenuButton>
   )
 }
 
@@ -150,22 +184,16 @@ function WhatIfButton() {
   const isRewind = useRun((run) => run.isRewind)
   if (isRewind || !offersWhatIf(session)) return null
   return (
-    <button
-      type="button"
-      className="visitors-what-if"
+    <Button
       title="Try every failure on copies of this cluster"
       onClick={() => openDialog(session.page, 'what-if')}
     >
       What if?
-    </button>
+    </Button>
   )
 }
 
-function explainVisit({
-  from,
-  url,
-  otherUrls = [],
-}: Pick<TrafficState, 'from' | 'url' | 'otherUrls'>): string {
+function explainVisit({ from, url, otherUrls = [] }: Visit): string {
   const others = formatList(otherUrls.map(addressText))
   return [
     `From ${from === 'internet' ? 'the internet' : sourceLabel(from)} to ${url}`,

@@ -14,7 +14,7 @@ import { foldButtonId } from './row-chips'
 import { setFrameOpen, useBrokenRows } from './row-scroll'
 
 export default function FrameCards() {
-  const { frames, shown, wireDrop } = useStageContext().layout.rows!
+  const { frames, shown, wireDrop, head, serviceColumn } = useStageContext().layout.rows!
   const focus = useValue(focusOf(useSession()))
   const rows = [...shown.values()]
   return (
@@ -23,7 +23,10 @@ export default function FrameCards() {
         const first = rows.find((row) => row.isFramed && row.namespace === namespace)!
         return (
           <Card key={namespace} rect={rect}>
-            <NamespaceFrame name={namespace}>
+            <NamespaceFrame
+              name={namespace}
+              columns={[head.width, serviceColumn.right - serviceColumn.left]}
+            >
               {first.isFoldable && <FoldButton row={first} />}
             </NamespaceFrame>
           </Card>

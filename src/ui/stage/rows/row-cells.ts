@@ -3,6 +3,8 @@
 import { groupBy } from '../../../std/group-by'
 import type { Rect } from '../../base/rect'
 import type { Disk } from '../../kinds/storage/disks'
+import type { CellSize } from '../layout/cell-grid'
+import { cellSizeOf } from '../layout/cell-grid'
 import type { PlacedDisks } from '../layout/disk-row'
 import { Slots } from '../layout/slots'
 import { type CellItem, stackPods } from '../layout/stacks'
@@ -10,13 +12,13 @@ import type { StageLayout } from '../layout/stage-layout'
 import { type PodIndex, type StagePod, WAITING } from '../pods/pod-index'
 import { type PlacedRow, shareLabel } from './row'
 
-type Cell = CellItem & { readonly rect: Rect; readonly scale: 1; readonly size: 'row' }
+type Cell = CellItem & { readonly rect: Rect; readonly scale: 1; readonly size: CellSize }
 
-const PADDING = 5
+const PADDING = 6
 const GAP = 3
 const DISK_WIDTH = 24
-/** The widths of a cell with only a cube, with a name, and with all its text. */
-const CELL_WIDTH = { min: 20, named: 65, max: 190 }
+/** The widths of a cell with only a cube, and with all its text. */
+const CELL_WIDTH = { min: 20, max: 240 }
 
 /** Undefined unless the location is a worker. */
 function crossing(layout: StageLayout, { label }: PlacedRow, location: string): Rect | undefined {
@@ -34,7 +36,7 @@ export class RowCells {
 
   /** Returns the cells of the rows in view. */
   arrange(podIndex: PodIndex, layout: StageLayout): readonly Cell[] {
-    const { shown, rowOf, isSlim } = layout.rows!
+    const { shown, rowOf } = layout.rows!
     const before = this.#slots
     this.#slots = new Map()
     const all = [...podIndex.locations.values()].flatMap(({ pods }) => pods)
@@ -54,7 +56,7 @@ export class RowCells {
         this.#slots.set(id + location, slots)
         const rest = { ...area, x: area.x + diskRoom, width: area.width - diskRoom }
         // A lone pod's name comes before the room for a neighbor.
-        const isLone = isSlim && wanted <= others + 1 && rest.width < 2 * CELL_WIDTH.named
+        const isLone = own.length === 1 && wanted <= others + 1
         return fill(rest, own, { slots, reserved: isLone ? 1 : reserved, id })
       })
       const waiting = byLocation.get(WAITING)
@@ -71,7 +73,7 @@ function cellOf(item: CellItem, rect: Rect, row: string): Cell {
     id: item.name === undefined ? item.id : `${item.id} ${row}`,
     rect,
     scale: 1,
-    size: 'row',
+    size: cellSizeOf(rect),
   }
 }
 

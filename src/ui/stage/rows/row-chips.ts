@@ -3,7 +3,7 @@ import type { Rect } from '../../base/rect'
 import { subjectOfPath } from '../../session/objects/object-path'
 import { HEADING_HEIGHT } from '../namespaces/heading-items'
 import type { StageContextValue } from '../stage-context'
-import { subjectId } from '../surface/surface-geometry'
+import { chainRects } from '../workloads/card-form'
 import { type Chain, type Chip, labelOf } from '../workloads/workload-chains'
 
 /** The ids of the buttons that scroll the rows. */
@@ -17,16 +17,13 @@ export function headingOf({ kind, key, name }: Chip): string | undefined {
   return kind === 'ResourceQuota' || kind === 'LimitRange' ? splitKey(key).namespace : undefined
 }
 
-/** Returns each object's chip and autoscaler, by the id that its row would have. */
-export function chipsByRow(chains: readonly Chain[]): ReadonlyMap<string, readonly [Chip, Chip?]> {
-  return new Map(
-    chains.flatMap(({ root, owned, autoscaler }) =>
-      [root, ...owned].map((chip) => [
-        `${chip.kind} ${chip.key}`,
-        [chip, chip === root ? autoscaler : undefined],
-      ]),
-    ),
-  )
+/** Returns the chain of each object, by the id that its row would have. */
+export function chainsByRow(chains: readonly Chain[]): ReadonlyMap<string, Chain> {
+  const all = chains.flatMap((chain) => [
+    chain,
+    ...chain.owned.map((root) => ({ root, owned: [] })),
+  ])
+  return new Map(all.map((chain) => [`${chain.root.kind} ${chain.root.key}`, chain]))
 }
 
 /** Returns the rectangles of the workloads' cards and of the buttons that scroll, by subject id. */
@@ -36,11 +33,10 @@ export function rowRects({
 }: StageContextValue): ReadonlyMap<string, Rect> {
   const rects = new Map<string, Rect>()
   if (!rows) return rects
-  const chips = chipsByRow(views.chains.get())
-  for (const row of rows.shown.values()) {
-    const [chip, autoscaler] = chips.get(row.id) ?? []
-    if (chip) rects.set(subjectId(chip.subject), row.label)
-    if (autoscaler && row.autoscaler) rects.set(subjectId(autoscaler.subject), row.autoscaler)
+  const chains = chainsByRow(views.chains.get())
+  for (const { id, label } of rows.shown.values()) {
+    const chain = chains.get(id)
+    for (const [subject, rect] of chain ? chainRects(chain, label) : []) rects.set(subject, rect)
   }
   for (const [namespace, frame] of rows.frames) {
     for (const [id, rect] of views.headingRects(namespace, frame)) rects.set(id, rect)

@@ -13,10 +13,9 @@ import type { Session } from '../../session/owners/session'
 import { type Derived, derive } from '../../session/sources/derive'
 import { incomingOf } from '../../session/work/editor-link'
 import { type Pair, successorsIn, traverse } from '../app/layout/order'
-import { balancerKey } from '../layout/service-row'
 import type { StageViews } from '../stage-model'
 import { barePodsIn, isProxyNamespace, LASTING_KINDS, type Row, rowIdOf } from './row'
-import { chipsByRow } from './row-chips'
+import { chainsByRow } from './row-chips'
 import { frameRows } from './row-frames'
 import { rowScrollStore } from './row-view'
 
@@ -25,7 +24,7 @@ export interface AppOutline {
   readonly workloads: readonly string[]
   readonly transient: readonly string[]
   readonly services: readonly { readonly key: string; readonly isExposed: boolean }[]
-  /** The keys of the cloud load balancers' cards, and the paths of Ingresses and Gateways. */
+  /** The paths of the Ingresses and Gateways. */
   readonly entries: readonly string[]
   /** From each Service's id to the workloads that it selects. */
   readonly selections: readonly Pair[]
@@ -107,8 +106,8 @@ export function rowsSource(session: Session, views: StageViews): Derived<readonl
     return [...new Set(pods.map(({ pod }) => rowIdOf(pod, cluster.jobs)))].sort()
   })
   const replicas = derive([views.chains], () => {
-    const chips = [...chipsByRow(views.chains.get())].filter(([id]) => !id.startsWith('DaemonSet'))
-    return Object.fromEntries(chips.map(([id, [chip]]) => [id, chip.replicas?.wanted]))
+    const chips = [...chainsByRow(views.chains.get())].filter(([id]) => !id.startsWith('DaemonSet'))
+    return Object.fromEntries(chips.map(([id, { root }]) => [id, root.replicas?.wanted]))
   })
   // A deleted workload's links stay, so that the rows of its callees keep their places.
   const links = new Map<string, Pair>()
@@ -153,7 +152,7 @@ export function rowsSource(session: Session, views: StageViews): Derived<readonl
         workloads,
         transient: workloads.filter((id) => !isLasting(id) && !wasLasting(id)),
         services,
-        entries: [...(model.cloudBalancers ?? []).map(balancerKey), ...paths],
+        entries: [...paths],
         selections,
         hasFrames: views.frames.get().length > 0,
         replicas: replicas.get(),

@@ -15,7 +15,7 @@ import { Card } from '../cards/card'
 import { type StageContextValue, useStageContext } from '../stage-context'
 import { StageButton } from '../stage-item'
 import type { Row } from './row'
-import { chipsByRow, headingOf, ROWS_ABOVE, ROWS_BELOW } from './row-chips'
+import { chainsByRow, headingOf, ROWS_ABOVE, ROWS_BELOW } from './row-chips'
 import { rowScrollStore } from './row-view'
 
 /** How far a wheel or a finger moves for one row, in screen pixels. */
@@ -39,7 +39,7 @@ export function scrollToSubject(
   subject: Subject,
 ): boolean {
   const { rows } = layout
-  const chips = chipsByRow(views.chains.get())
+  const chains = chainsByRow(views.chains.get())
   const pod = subject.kind === 'pod' ? views.podIndex.get().pod(subject.key)?.pod : undefined
   const holdsSubject = ({ id, cards, folded, namespace, isFramed }: Row): boolean => {
     if (folded?.some(holdsSubject)) return true
@@ -47,7 +47,8 @@ export function scrollToSubject(
     const chip = views.chains.get().find(({ root }) => sameSubject(root.subject, subject))?.root
     if (chip && isFramed && headingOf(chip) === namespace) return true
     const isCard = subject.kind !== 'deployment' && cards.includes(subject.key)
-    return isCard || !!chips.get(id)?.some((chip) => sameSubject(chip?.subject, subject))
+    const { root, autoscaler } = chains.get(id) ?? {}
+    return isCard || [root, autoscaler].some((one) => sameSubject(one?.subject, subject))
   }
   const row = rows?.all.find(holdsSubject)
   if (!rows || !row || (rows.shown.has(row.id) && !row.folded?.some(holdsSubject))) return false
@@ -63,7 +64,7 @@ export function RowScroll() {
   if (firstMax === 0) {
     return (
       <Card rect={head}>
-        <p className="row-heading font-semibold uppercase">You want</p>
+        <p className="column-heading">You want</p>
       </Card>
     )
   }
@@ -131,7 +132,7 @@ function Edge({ id, hidden, next }: EdgeProps) {
   return (
     <StageButton
       id={id}
-      className="workload row-edge nopan"
+      className="quiet-button row-edge nopan"
       aria-disabled={!hidden[0]}
       data-testid={id}
       data-tone={broken[0] && 'red'}
@@ -150,8 +151,9 @@ function Edge({ id, hidden, next }: EdgeProps) {
       {hidden[0] ? (
         <>
           <Icon size={14} aria-hidden />
-          {hidden.length} more {side}
-          {broken[0] && <b>{broken.length} broken</b>}
+          {broken[0]
+            ? `${hidden.length} ${side}, ${broken.length} broken`
+            : `${hidden.length} more ${side}`}
         </>
       ) : (
         end

@@ -1,14 +1,16 @@
 import { centre, type Point, type Rect } from '../../base/rect'
-import { isOutside, trafficMargin } from '../layout/edge'
+import { GAP } from '../layout/sizes'
 import type { StageLayout } from '../layout/stage-layout'
 import type { WireEnd } from '../layout/traffic-wires'
 
 /** The distance from a cell's edge to the middle of its cube. */
-const PORT = 11
+const PORT = 15
 /** A pod's calls run beside the wires of the Services. */
 const CALL_SHIFT = 5
 /** Cards that are at most this far apart get a straight wire. */
-const NEIGHBOR_GAP_MAX = 10
+const NEIGHBOR_GAP_MAX = 24
+const FIRST_ROW_GAP_MAX = 12
+const ABOVE_ROWS = 3
 
 /**
  * Routes a wire in the layout of rows. It runs below a row's pods, and changes rows beside the
@@ -19,9 +21,9 @@ export function rowWire(layout: StageLayout, from: WireEnd, to: WireEnd): readon
   const { rows, workersTop, workerHead } = layout
   const trunk = rows!.trunk - (from.machine ? CALL_SHIFT : 0)
   const toTrunk = ({ rect, machine }: WireEnd, isCaller: boolean): Point[] => {
-    if (isOutside(layout, rect)) {
-      const belowMasters = [trafficMargin(layout), trunk].map((x) => ({ x, y: layout.traffic.y }))
-      return [...toMargin(layout, rect), ...belowMasters]
+    if (isAtTop(layout, rect)) {
+      const y = layout.trafficTop - ABOVE_ROWS
+      return [...fromTop(layout, rect), { x: trunk, y }]
     }
     const side = trunk < rect.x ? rect.x : rect.x + rect.width
     if (!machine && Math.abs(side - trunk) < 2 * PORT)
@@ -29,7 +31,7 @@ export function rowWire(layout: StageLayout, from: WireEnd, to: WireEnd): readon
     const x = isCaller ? rect.x + rect.width - PORT : rect.x + PORT
     const edge =
       rect === machine ? workersTop + workerHead - 1 - rows!.wireDrop : rect.y + rect.height
-    const y = Math.min(edge + rows!.wireDrop, layout.height)
+    const y = Math.min(edge + rows!.wireDrop, layout.height - 1)
     return [
       { x, y: edge },
       { x, y },
@@ -39,17 +41,29 @@ export function rowWire(layout: StageLayout, from: WireEnd, to: WireEnd): readon
   return [...toTrunk(from, !!from.machine), ...toTrunk(to, false).reverse()]
 }
 
-const toMargin = (layout: StageLayout, card: Rect): Point[] =>
-  [card.x + card.width, trafficMargin(layout)].map((x) => ({ x, y: centre(card).y }))
+const isAtTop = ({ edge }: StageLayout, card: Rect): boolean => card.y < edge!.y
+
+/** Routes from Visitors or their load balancer through the door, down to just above the rows. */
+function fromTop({ rows, trafficTop }: StageLayout, card: Rect): Point[] {
+  return [card.y + card.height, trafficTop - ABOVE_ROWS].map((y) => ({ x: rows!.entryX, y }))
+}
 
 function sideWire(layout: StageLayout, from: Rect, to: Rect): readonly Point[] {
+  if (isAtTop(layout, to) && to.y < from.y) return sideWire(layout, to, from).toReversed()
+  const { entryX, serviceColumn } = layout.rows!
+  const margin = serviceColumn.right + GAP / 2
+  const toMargin = (card: Rect) =>
+    [card.x + card.width, margin].map((x) => ({ x, y: centre(card).y }))
+  if (isAtTop(layout, from)) {
+    const [start, corner] = fromTop(layout, from) as [Point, Point]
+    if (isAtTop(layout, to)) return [start, { x: entryX, y: to.y }]
+    const isFirst = to.y - corner.y <= FIRST_ROW_GAP_MAX && entryX < to.x + to.width - PORT
+    if (isFirst) return [start, { x: entryX, y: to.y }]
+    return [start, corner, { ...corner, x: margin }, ...toMargin(to).reverse()]
+  }
+  const { x } = centre(to)
   const gap = to.y - from.y - from.height
-  if (
-    gap > 0 &&
-    gap <= NEIGHBOR_GAP_MAX &&
-    centre(to).x > from.x &&
-    centre(to).x < from.x + from.width
-  )
-    return [from.y + from.height, to.y].map((y) => ({ x: centre(to).x, y }))
-  return [...toMargin(layout, from), ...toMargin(layout, to).reverse()]
+  const isBelow = gap > 0 && gap <= NEIGHBOR_GAP_MAX && x > from.x && x < from.x + from.width
+  if (isBelow) return [from.y + from.height, to.y].map((y) => ({ x, y }))
+  return [...toMargin(from), ...toMargin(to).reverse()]
 }

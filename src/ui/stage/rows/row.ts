@@ -5,7 +5,9 @@ import { controllerOf, type KubeObject } from '../../../api/object'
 import { GATEWAY_NAMESPACE, INGRESS_NAMESPACE } from '../../../lab/spec/system-namespaces'
 import type { Rect } from '../../base/rect'
 import { workloadNameOf } from '../../kinds/pod/names'
-import { estimateWidth } from '../layout/sizes'
+import type { Span } from '../layout/sizes'
+import { DEFAULT_TEXT_SIZE, estimateWidth } from '../layout/sizes'
+import { CARD_HEIGHTS } from '../layout/workload-cards'
 
 /** A row's structure, which no status changes. */
 export interface Row {
@@ -35,8 +37,6 @@ export interface Row {
 export interface PlacedRow extends Row {
   /** The workload's card. Its pods are level with it. */
   readonly label: Rect
-  /** The room for its autoscaler's card. Undefined if it has none. */
-  readonly autoscaler: Rect | undefined
 }
 
 export interface PlacedRows {
@@ -45,8 +45,6 @@ export interface PlacedRows {
   readonly shown: ReadonlyMap<string, PlacedRow>
   /** The frames around the rows in view, by namespace. Each has its heading at the top. */
   readonly frames: ReadonlyMap<string, Rect>
-  /** The most lines for a master's components. Undefined if there is no limit. */
-  readonly masterRowsMax?: number | undefined
   /** The index of the first row in view, and the highest index to which it can scroll. */
   readonly first: number
   readonly firstMax: number
@@ -54,8 +52,6 @@ export interface PlacedRows {
   readonly fitsAll: boolean
   /** Whether the columns beside the workers have less than their usual widths. */
   readonly isSlim: boolean
-  /** The free room below the workloads' cards. */
-  readonly notes: Rect
   /** The distance from a pod to the wire below it. */
   readonly wireDrop: number
   /** The x coordinate at which wires change rows. */
@@ -63,7 +59,10 @@ export interface PlacedRows {
   /** The lines above and below the workloads' cards, for their title and the counts of hidden rows. */
   readonly head: Rect
   readonly foot: Rect
-  readonly addWorker: Rect
+  /** The x coordinate at which the wire from the top right corner comes down. */
+  readonly entryX: number
+  /** The column of the Services. */
+  readonly serviceColumn: Span
   rowOf(pod: Pod): string
 }
 
@@ -86,21 +85,17 @@ export function rowIdOf(pod: Pod, jobs: { get(key: string): KubeObject | undefin
   return `${name === owner.name ? owner.kind : 'Deployment'} ${namespace}/${name}`
 }
 
-/** The width of a card's icon, gaps and padding. It must match rows.css. */
-const CARD_SPACING = 34
-/** A card of this height has its kind above its name. */
-export const TWO_LINES_HEIGHT = 32
+/** The padding of a card, on both sides together. It must match workloads.css. */
+const CARD_SPACING = 20
 const PENDING_WIDTH_MIN = 24
 
-/** Returns the width of a card that holds only the workload's icon and name. */
-export const nameEnd = ({ name }: Row): number => CARD_SPACING + estimateWidth(name)
-/** The same for the line above the name, whose type is smaller and lighter. */
-export const captionEnd = (text: string): number => CARD_SPACING + 0.85 * estimateWidth(text)
-
+/** Returns the width of a card that holds only the workload's name. */
+export const nameEnd = ({ name }: Row): number =>
+  CARD_SPACING + Math.ceil((estimateWidth(name) * 13) / DEFAULT_TEXT_SIZE)
 /** Pending pods run on no machine, so they take a part of the room of their workload's card. */
 export function shareLabel(row: PlacedRow): Record<'label' | 'pending', Rect> {
   const { x, y, width, height } = row.label
-  if (height >= TWO_LINES_HEIGHT) {
+  if (height >= CARD_HEIGHTS.twoLines) {
     const label = { ...row.label, height: height / 2 }
     return { label, pending: { ...label, y: y + label.height } }
   }

@@ -1,11 +1,21 @@
 // Lays out Machines as rows: what you want, what runs where, and how it is reached.
 import type { Rect } from '../../base/rect'
-import { WORKER_COMPONENTS, workerMasterRows } from '../layout/component-slots'
 import { placeControlPlane } from '../layout/control-plane'
 import { edgeRect } from '../layout/edge'
-import { balancerKey, VISITORS } from '../layout/service-row'
-import { type Density, MARGIN, NOTE_LINE, PHONE_WIDTH, SLIM_CARD, SPACING } from '../layout/sizes'
+import { ADD_WORKER_WIDTH, balancerKey, DNS_WIDTH, VISITORS } from '../layout/service-row'
+import {
+  CARD_WIDTH_MIN,
+  clamp,
+  type Density,
+  EDGE_MARGIN,
+  FOOT_LINE,
+  MARGIN,
+  PHONE_WIDTH,
+  SPACING,
+  TOP_DOOR_WIDTH,
+} from '../layout/sizes'
 import type { StageInput, StageLayout } from '../layout/stage-layout'
+import { componentRowCount } from '../layout/stage-plan'
 import { HEADING_HEIGHT } from '../namespaces/heading-items'
 import { isProxyNamespace, nameEnd, type PlacedRow, type PlacedRows, type Row } from './row'
 
@@ -23,52 +33,46 @@ interface Fit {
   readonly workerWidthMin: number
   /** The least distance from one line to the next. */
   readonly pitchMin: number
-  readonly hasComponents: boolean
+  readonly hasMasterNames: boolean
+  /** False if a worker has only its name, one line of components and the rows. */
+  readonly hasFoot: boolean
   /** How many Services of one workload share a line. */
   readonly cardsPerLine: number
-  readonly masterRowsMax?: number
 }
 
-const COLUMN_GAP = 6
+const COLUMN_GAP = 8
 /** The gap between the workers and the Services, in which wires change rows. */
 const TRUNK_GAP = 16
-const FOOT = 21
-/** The height of a worker's notes below the rows. */
-const WORKER_FOOT = 18
 const FRAME_GAP = 4
 /** How far a frame reaches beyond its cards, at the sides. */
-const FRAME_PADDING = 4
-const PITCH_MAX = 46
-/** What a workload's card has after its name: a count, its sockets, or also a Pending pod's word. */
-const AFTER_NAME = { slim: 26, min: 42, max: 130 }
-const LABEL_WIDTH = { slim: 128, min: 168, max: 380 }
-const CARD_WIDTH = { slim: 108, min: 164, max: 204 }
-/** A worker holds the end of its name, its whole name, or the names of two pods. */
-const WORKER_WIDTH = { min: 54, named: 94, twoPods: 140 }
-const AUTOSCALER_WIDTH = 38
-const BUTTON_WIDTHS = { add: 92, more: 80, dns: 72 }
-/** A worker of this width has its three components in one line. */
-const COMPONENTS_WIDTH = 164
-const MASTER_WIDTH_MIN = 120
-/** An enlarged stage keeps this width, at which three masters have one line of components. */
-const ENLARGED_WIDTH_MIN = 960
+const FRAME_PADDING = 2
+const PITCH_MAX = 56
+const SERVICE_HEIGHT_MAX = 32
+/** What a workload's card has after its name: a count, its cubes, or also a Pending pod's word. */
+const AFTER_NAME = { slim: 26, min: 42, max: 80 }
+const LABEL_WIDTH = { slim: 124, min: 144, max: 300 }
+const CARD_WIDTH = { slim: 108, min: 150, max: 190 }
+/** A worker holds the end of its name, its whole name, the names of two pods, or its components. */
+const WORKER_WIDTH = { min: 50, named: CARD_WIDTH_MIN, twoPods: 140, components: 184 }
+const AUTOSCALER_WIDTH = 34
+/** An enlarged stage keeps this width, at which three workers have their components. */
+const ENLARGED_WIDTH_MIN = 920
+const MORE_WIDTH = 30
+const INSIDE_VISITORS_HEIGHT = 42
+/** The distance from the right end of the Services to the wire that comes down to the first one. */
+const ENTRY_INSET = 22
 const LINES_MIN = 3
 /** Rows that scroll keep this many lines in view if they can. */
 const LINES_WANTED = 6
 
-const TIGHT: Fit = {
+const ROOMY: Fit = {
   scale: 1,
-  density: 'tight',
+  density: 'roomy',
   workerWidthMin: WORKER_WIDTH.named,
-  pitchMin: 23,
-  hasComponents: true,
+  pitchMin: 29,
+  hasMasterNames: true,
+  hasFoot: true,
   cardsPerLine: 1,
-}
-const COMFORTABLE: Fit = {
-  ...TIGHT,
-  density: 'compact',
-  workerWidthMin: COMPONENTS_WIDTH,
-  pitchMin: 28,
 }
 
 /**
@@ -76,39 +80,39 @@ const COMFORTABLE: Fit = {
  * pod or status. Undefined if the stage has no room for a column per worker, or for a few rows.
  */
 export function layOutRows(given: RowsInput, scaleMax: number): StageLayout | undefined {
-  const hasTopVisitors = given.hasEdge && given.hasVisitors && given.areVisitorsOutside
+  const hasTopVisitors =
+    (given.hasVisitors && given.areVisitorsOutside) || !!given.cloudBalancers?.[0]
   const input = { ...given, hasTopVisitors }
-  const { presenterScaleMin } = input
-  const larger = [1.4, 1.3, 1.2, 1.1].filter(
-    (scale) => scale <= Math.min(scaleMax, input.width / ENLARGED_WIDTH_MIN),
+  const scales = [1.5, 1.4, 1.3, 1.2, 1.1, 1].filter(
+    (scale) => scale === 1 || scale <= Math.min(scaleMax, input.width / ENLARGED_WIDTH_MIN),
   )
   // Presenter mode falls to normal type before it gets the densest forms. A narrow stage gets them
   // only for namespaces, which no other layout frames.
-  const isDense = !presenterScaleMin && (input.width >= PHONE_WIDTH || input.hasFrames)
-  const tight = isDense ? { ...TIGHT, workerWidthMin: WORKER_WIDTH.min } : TIGHT
-  const bare = { ...tight, scale: presenterScaleMin ?? 1, pitchMin: 22, hasComponents: false }
-  const low = { ...bare, masterRowsMax: 1 }
-  const lowest = { ...low, pitchMin: 20, cardsPerLine: 3 }
+  const isDense = !input.isEnlarged && (input.width >= PHONE_WIDTH || input.hasFrames)
+  const workerWidthMin = isDense ? WORKER_WIDTH.min : WORKER_WIDTH.named
+  const tight: Fit = { ...ROOMY, density: 'tight', pitchMin: 24, workerWidthMin }
+  const dots = { ...tight, pitchMin: 23, hasMasterNames: false }
+  const lowest = { ...dots, pitchMin: 19, hasFoot: false, cardsPerLine: 3 }
   const plans = [
-    ...[...larger, 1].map((scale) => ({ ...COMFORTABLE, scale })),
-    ...[1, bare.scale].flatMap((scale) => [tight, bare].map((fit) => ({ ...fit, scale }))),
+    ...scales.map((scale) => ({ ...ROOMY, scale })),
+    tight,
+    dots,
     ...(isDense
-      ? [{ ...bare, cardsPerLine: 2 }, low, lowest, { ...lowest, masterRowsMax: 0 }]
+      ? [{ ...dots, cardsPerLine: 2 }, { ...lowest, pitchMin: 21, hasFoot: true }, lowest]
       : []),
   ]
     .map((fit) => planOf(input, fit))
     .filter((one) => one.workerWidth >= one.workerWidthMin && one.room >= LINES_MIN * one.pitchMin)
+  // Rows that scroll need the foot for their button.
+  const scrolling = plans.filter(({ hasFoot }) => hasFoot)
   const plan =
     plans.find(({ fitsAll }) => fitsAll) ??
-    plans.find((one) => !one.hasComponents && one.room >= LINES_WANTED * one.pitchMin) ??
-    plans.at(-1)
+    scrolling.find((one) => !one.hasMasterNames && one.room >= LINES_WANTED * one.pitchMin) ??
+    scrolling.at(-1)
   return plan && input.workers.length > 0 ? place(input, plan) : undefined
 }
 
 type Plan = ReturnType<typeof planOf>
-
-const clamp = (value: number, { min, max }: Record<'min' | 'max', number>) =>
-  Math.min(max, Math.max(min, value))
 
 /** Shares the width among the columns. Those beside the workers are slim if pods would lose their names. */
 function widthsOf(rows: readonly Row[], width: number, workerCount: number) {
@@ -122,7 +126,7 @@ function widthsOf(rows: readonly Row[], width: number, workerCount: number) {
   const beside = (workerWidth: number) => inner - workerCount * (workerWidth + COLUMN_GAP)
   const usual = clamp(name + AFTER_NAME.min, LABEL_WIDTH)
   const isSlim = usual + CARD_WIDTH.min > beside(WORKER_WIDTH.twoPods)
-  const spare = beside(isSlim ? WORKER_WIDTH.twoPods : COMPONENTS_WIDTH + COLUMN_GAP)
+  const spare = beside(isSlim ? WORKER_WIDTH.twoPods : WORKER_WIDTH.components)
   const cardWidth = isSlim
     ? Math.max(CARD_WIDTH.slim, spare - usual)
     : clamp(spare - usual, CARD_WIDTH)
@@ -136,26 +140,24 @@ function widthsOf(rows: readonly Row[], width: number, workerCount: number) {
 }
 
 function planOf(input: RowsInput, fit: Fit) {
-  const { rows, workers, masters } = input
-  const { scale, density, masterRowsMax } = fit
-  const { aboveWorkers, head, componentRow } = SPACING[density]
+  const { rows, workers } = input
+  const { scale, density } = fit
+  const { lane, head, componentRow, padding } = SPACING[density]
   const [width, height] = [input.width / scale, input.height / scale]
-  const columns = clamp(masters.length, { min: 1, max: Math.floor(width / MASTER_WIDTH_MIN) })
-  const control = placeControlPlane(
-    { ...input, masterRowsMax },
-    { width, y: 0, m: 1, density },
-    columns,
-  )
   // A Job in a frame has rows below it, so it can't be left to the spare room.
   const lasting = rows.filter(({ isTransient, isFramed }) => isFramed || !isTransient)
-  const workersTop = control.bottom + aboveWorkers
   const widths = widthsOf(lasting, width, workers.length)
-  const componentRows =
-    input.workerMasters && widths.workerWidth >= COMPONENTS_WIDTH
-      ? workerMasterRows(widths.workerWidth, [WORKER_COMPONENTS]).length
-      : 1
-  const top = workersTop + head + (fit.hasComponents ? componentRows * componentRow : 3) + 2
-  const room = height - top - WORKER_FOOT
+  const left = MARGIN + widths.labelWidth + COLUMN_GAP
+  const right = width - MARGIN - widths.cardWidth - TRUNK_GAP
+  const control = placeControlPlane(
+    input,
+    { width, left, right, y: 0, m: 1, density },
+    fit.hasMasterNames,
+  )
+  const workersTop = control.bottom + lane
+  const componentRows = fit.hasFoot ? componentRowCount(input, widths.workerWidth) : 1
+  const top = workersTop + head + componentRows * componentRow + 2
+  const room = height - padding - top - (fit.hasFoot ? FOOT_LINE : 0)
   const linesOf = ({ cards, folded }: Row) =>
     folded ? 0 : Math.max(1, Math.ceil(cards.length / fit.cardsPerLine))
   const lines = lasting.reduce((sum, row) => sum + linesOf(row), 0)
@@ -164,7 +166,7 @@ function planOf(input: RowsInput, fit: Fit) {
   const pitch = clamp(Math.floor(free / (lines + 1)), { min: fit.pitchMin, max: PITCH_MAX })
   const heightOf = (row: Row) =>
     Math.min(room - (row.isFramed ? HEADING_HEIGHT + FRAME_GAP : 0), linesOf(row) * pitch)
-  const heights = { height, workersTop, top, room, pitch, heightOf }
+  const heights = { height, workersTop, top, room, pitch, heightOf, componentRows }
   return { ...fit, ...widths, ...heights, control, fitsAll: lines * pitch <= free }
 }
 
@@ -188,7 +190,7 @@ function placeRows({ rows, ...input }: RowsInput, plan: Plan) {
   const { pitch, labelWidth, cardWidth } = plan
   const firstMax = rows.length - countFitting(rows.toReversed(), plan)
   const first = clamp(input.first, { min: 0, max: firstMax })
-  const gap = Math.max(4, Math.round(pitch / 5))
+  const gap = Math.round(pitch / (pitch < ROOMY.pitchMin ? 8 : 5))
   const [shown, cards] = [new Map<string, PlacedRow>(), new Map<string, Rect>()]
   let bottom = plan.top
   const frames = new Map<string, Rect>()
@@ -200,103 +202,95 @@ function placeRows({ rows, ...input }: RowsInput, plan: Plan) {
     bottom = y + plan.heightOf(row)
     if (row.isFramed) frames.set(row.namespace, { ...band, y: frameTop, height: bottom - frameTop })
     const line = { x: MARGIN, y, width: labelWidth, height: row.folded ? 0 : pitch - gap }
-    const label = { ...line, width: labelWidth - (row.hasAutoscaler ? AUTOSCALER_WIDTH : 0) }
-    const beside = { ...label, x: MARGIN + label.width + 2, width: AUTOSCALER_WIDTH - 2 }
-    shown.set(row.id, { ...row, label, autoscaler: row.hasAutoscaler ? beside : undefined })
+    shown.set(row.id, { ...row, label: line })
+    const height = Math.min(line.height, SERVICE_HEIGHT_MAX)
     const columns = Math.ceil(row.cards.length / Math.floor((bottom - y + 1) / pitch))
     const step = (cardWidth + 2) / columns
     row.cards.forEach((key, index) => {
       const x = plan.width - MARGIN - cardWidth + (index % columns) * step
-      cards.set(key, { ...line, x, y: y + Math.floor(index / columns) * pitch, width: step - 2 })
+      const top = y + Math.floor(index / columns) * pitch + (line.height - height) / 2
+      cards.set(key, { x, y: top, width: step - 2, height })
     })
     for (const key of row.cards[0] ? [] : (row.sharedCards ?? [])) {
       const above = cards.get(key)
-      if (above && y - above.y - above.height <= gap + 1)
+      if (above && y - above.y - above.height < pitch / 2)
         cards.set(key, { ...above, height: above.height + pitch })
     }
     const below = inView[at + 1]
     if (row.isFramed && !(below?.isFramed && below.namespace === row.namespace)) bottom += FRAME_GAP
   }
-  const notes = {
-    x: MARGIN,
-    y: bottom,
-    width: labelWidth,
-    height: plan.height - (firstMax && WORKER_FOOT) - bottom,
-  }
-  return { cards, shown, frames, notes, first, firstMax, wireDrop: gap / 2 }
+  return { cards, shown, frames, first, firstMax, wireDrop: gap / 2 }
 }
 
 /** Places what stands in the corners around the rows. */
-function placeCorners({ width, height, top, labelWidth, cardWidth, control }: Plan) {
-  const y = control.bottom + 6
-  const foot = { x: MARGIN, y: height - FOOT, width: labelWidth, height: FOOT - 2 }
-  const dns = { ...foot, x: width - MARGIN - BUTTON_WIDTHS.dns, width: BUTTON_WIDTHS.dns }
-  const { add, more } = BUTTON_WIDTHS
-  const x = width - MARGIN - cardWidth
+function placeCorners({ width, height, top, labelWidth, cardWidth, control, density }: Plan) {
+  const y = control.bottom + 3
+  const line = { x: MARGIN, width: labelWidth, height: FOOT_LINE - 1 }
+  const foot = { ...line, y: height - SPACING[density].padding - FOOT_LINE }
+  const serviceColumn = { left: width - MARGIN - cardWidth, right: width - MARGIN }
+  const isColumnFree = control.control.x + control.control.width <= serviceColumn.left
+  const above = { x: serviceColumn.left, width: cardWidth }
   return {
-    dns,
+    serviceColumn,
     foot,
-    moreChips: { ...foot, y: y - 3, width: Math.min(more, labelWidth - add - 2) },
-    head: { ...foot, y: top - FOOT },
-    addWorker: { ...foot, x: MARGIN + labelWidth - add, y: y - 3, width: add },
-    visitors: { x, y, width: cardWidth, height: top - y - 4 },
-    traffic: { x: x - 5, y: y - 3, width: cardWidth + 13, height: height - y + 3 },
-    trunk: x - TRUNK_GAP / 2 + 1,
+    dns: { ...foot, x: serviceColumn.right - DNS_WIDTH, width: DNS_WIDTH },
+    head: { ...line, y: top - FOOT_LINE - 1 },
+    addWorker: { ...line, y, width: ADD_WORKER_WIDTH },
+    moreChips: { ...line, x: MARGIN + labelWidth - MORE_WIDTH, y, width: MORE_WIDTH },
+    visitors: { ...above, y: top - INSIDE_VISITORS_HEIGHT - 4, height: INSIDE_VISITORS_HEIGHT },
+    trafficLabel: { ...above, y, width: cardWidth - ENTRY_INSET - 4, height: top - y - 4 },
+    entryX: serviceColumn.right - (isColumnFree ? ENTRY_INSET : 2),
+    trunk: serviceColumn.left - TRUNK_GAP / 2 + 1,
   }
 }
 
 function place(input: RowsInput, plan: Plan): StageLayout {
-  const { width, height, scale, density, workersTop, top, workerWidth } = plan
-  const { bottom: _, insideTop, visitors: topVisitors, ...control } = plan.control
-  const { isSlim, fitsAll, masterRowsMax } = plan
-  // A cloud's load balancers are outside the cluster too, but their cards stand in the rows.
-  const hasEdge =
-    input.hasEdge && !input.cloudBalancers?.[0] && (topVisitors || !input.hasTopVisitors)
+  const { width, height, scale, density, workersTop, top, workerWidth, isSlim, fitsAll } = plan
+  const { padding, door, lane } = SPACING[density]
+  const { bottom, insideTop, visitors: topVisitors, ...control } = plan.control
   const left = MARGIN + plan.labelWidth + COLUMN_GAP
   const lefts = input.workers.map((_, index) => left + index * (workerWidth + COLUMN_GAP))
-  const column = { y: workersTop, width: workerWidth, height: height - workersTop }
+  const column = { y: workersTop, width: workerWidth, height: height - padding - workersTop }
   const workers = input.workers.map((id, index) => [id, { ...column, x: lefts[index]! }] as const)
   const { cards, ...rows } = placeRows(input, plan)
-  const { dns, visitors, traffic, moreChips, ...corners } = placeCorners(plan)
-  if (input.dns) cards.set(input.dns, dns)
-  const services = new Map([...cards].filter(([key]) => !key.startsWith(balancerKey(''))))
-  if (input.hasVisitors) cards.set(VISITORS, topVisitors ?? visitors)
-  const hasComponents = plan.hasComponents && workerWidth >= COMPONENTS_WIDTH && !input.components
+  const { dns, visitors, moreChips, addWorker, trafficLabel, ...corners } = placeCorners(plan)
+  if (input.dns && plan.hasFoot) cards.set(input.dns, dns)
+  const services = new Map(cards)
+  // The visitors' load balancer is their door. The provider's details list the others.
+  const [balancer] = input.cloudBalancers ?? []
+  const onEdge = { x: width - EDGE_MARGIN - TOP_DOOR_WIDTH, y: insideTop - door / 2 }
+  if (balancer) cards.set(balancerKey(balancer), { ...onEdge, width: TOP_DOOR_WIDTH, height: door })
+  const hasInsideVisitors = input.hasVisitors && !input.areVisitorsOutside
+  if (input.hasVisitors) cards.set(VISITORS, hasInsideVisitors ? visitors : topVisitors!)
   return {
     ...control,
-    edge: hasEdge ? edgeRect(width, insideTop, height) : undefined,
-    rows: {
-      ...rows,
-      ...corners,
-      isSlim,
-      fitsAll,
-      masterRowsMax,
-      all: input.rows,
-      rowOf: input.rowOf,
-    },
+    edge: edgeRect(width, insideTop, height),
+    rows: { ...rows, ...corners, isSlim, fitsAll, all: input.rows, rowOf: input.rowOf },
     width,
     height,
     scale,
     density,
     magnification: 1,
-    traffic,
     machines: new Map([...control.machines, ...workers]),
     components: input.components,
+    workerMasters: input.workerMasters,
     chips: new Map(),
     moreChips,
     chipSlots: [],
+    addWorker,
+    trafficLabel: hasInsideVisitors ? undefined : trafficLabel,
+    laneY: bottom + (lane - padding) / 2,
     waiting: { x: 0, y: workersTop, width: 0, height: 0 },
     hasWaitingReason: false,
     workersTop,
     lanes: [],
     workerGrid: { lefts, bottoms: [height] },
-    workerComponentRows: Number(hasComponents),
+    workerComponentRows: plan.componentRows,
     workerHead: top - workersTop,
-    workerFoot: SPACING[density].padding + NOTE_LINE,
-    meterLines: Number(!!input.hasMeters && workerWidth >= COMPONENTS_WIDTH),
-    hasSlimWorkers: workerWidth < SLIM_CARD,
+    workerFoot: plan.hasFoot ? padding + FOOT_LINE : 0,
     hasDisks: false,
     channelTop: height,
+    trafficTop: top,
     services,
     trafficCards: cards,
     unattachedDisks: undefined,

@@ -11,7 +11,7 @@ import type { StageViews } from '../stage-model'
 import { chainTables } from '../workloads/workload-chains'
 import { LASTING_KINDS, type Row } from './row'
 
-const ROWS_WORKLOADS_MIN = 4
+const ROWS_WORKLOADS_MIN = 3
 
 /** The order of the rows needs the app's graph, which a small app doesn't load. */
 const rowList = new LazyModule(() => import('./row-list'))

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { NetworkGroups } from '../../../lab/commands/commands'
-import { layOutStage } from '../layout/stage-layout'
+import { layOutTiles } from '../layout/tiles-layout'
 import { layOutSplit, orderBySide } from './split-layout'
 
 const names = (prefix: string, count: number) =>
@@ -17,7 +17,7 @@ function place(split: NetworkGroups, { masters = 4, etcd = 0, workers = 3, width
   }
   const ordered = orderBySide(model, split)
   const rest = { width, height: 640, services: [], masterLines: 0, isSplit: true }
-  const layout = layOutStage({ ...ordered, zones: new Map(ordered.zones), ...rest })
+  const layout = layOutTiles({ ...ordered, zones: new Map(ordered.zones), ...rest })
   return { layout, ...layOutSplit(layout, model, split) }
 }
 
@@ -66,9 +66,9 @@ it.each<[string, NetworkGroups, Parameters<typeof place>[1]]>([
   }
 })
 
-it('tags the cards whose position does not show their side', () => {
-  const { tags, parts } = place([['master-1', 'lb-1'], ['master-3']], { masters: 3 })
-  expect(tags.map(({ id, text }) => `${id}: ${text}`)).toEqual([
+it('names the side of each card whose position does not show it', () => {
+  const { sides, parts } = place([['master-1', 'lb-1'], ['master-3']], { masters: 3 })
+  expect([...sides].map(([id, text]) => `${id}: ${text}`)).toEqual([
     'lb-1: left side',
     'master-2: both sides',
   ])
@@ -78,7 +78,7 @@ it('tags the cards whose position does not show their side', () => {
 it("puts the left side's votes at its own masters if the last row has none of them", () => {
   const masters = names('master', 5)
   const at = (count: number) =>
-    place([masters.slice(0, count), masters.slice(count)], { masters: 5, width: 980 })
+    place([masters.slice(0, count), masters.slice(count)], { masters: 5, width: 480 })
   const { layout, leftRow } = at(2)
   const { x, y } = layout.machines.get('master-1')!
   expect(leftRow).toMatchObject({ x, y })

@@ -36,8 +36,8 @@ export function orderBySide<M extends Tiers & Pick<StageModel, 'zones'>>(
 export interface SplitLayout {
   /** The parts of the line. It is interrupted at rows in which every machine reaches both sides. */
   readonly parts: readonly (readonly Point[])[]
-  /** The cards whose position doesn't show their side, each with the text that does. */
-  readonly tags: readonly { readonly id: string; readonly rect: Rect; readonly text: string }[]
+  /** The machines whose position doesn't show their side, each with the text that does. */
+  readonly sides: ReadonlyMap<string, string>
   /** Where the line crosses the gap that holds the votes and the Heal button. */
   readonly anchor: Point
   /** The left side's first row of etcd members. Undefined if one of them is right above that gap. */
@@ -52,6 +52,7 @@ interface Card {
 
 /** The height of the gap below the masters, and below an external etcd, during a split. */
 const VOTES_GAP = 32
+const SIDES = ['left side', 'both sides', 'right side']
 
 /** Routes the dividing line so that each card of a group is on its side, within its row. */
 export function layOutSplit(
@@ -91,9 +92,7 @@ export function layOutSplit(
   return {
     leftRow: isApart ? { ...first, width: last.x + last.width - first.x } : undefined,
     parts: parts.filter((part) => part.length > 0),
-    tags: [...topRow, ...neutral].map(({ id, rect, side }) => {
-      return { id, rect, text: side === 0 ? 'both sides' : side < 0 ? 'left side' : 'right side' }
-    }),
+    sides: new Map([...topRow, ...neutral].map(({ id, side }) => [id, SIDES[side + 1]!])),
     anchor: {
       x: votesRow && isDivided(votesRow) ? boundaryOf(votesRow) : layout.width / 2,
       y: above.y + above.height + gap / 2,

@@ -11,6 +11,8 @@ import { useStageContext } from '../stage-context'
 import { layOutSplit } from './split-layout'
 import { useSplit } from './use-split'
 
+const VOTES_WIDTH = 140
+
 /** Draws a network split: the dividing line, each side's etcd votes, and the button that heals it. */
 export function SplitLine() {
   const session = useSession()
@@ -19,19 +21,19 @@ export function SplitLine() {
   const votes = useLab((state) => {
     return state && splitVotes(state)
   }, [])
-  const machines = useLab((state) => state?.machines.map(({ id }) => id), [])
   const placed = useMemo(() => split && layOutSplit(layout, model, split), [layout, model, split])
   if (!split || !placed) return null
   const { parts, anchor, leftRow } = placed
-  // A removed worker keeps its card until its Node is deleted, but is on no side.
-  const isRemoved = (id: string) => model.workers.includes(id) && !machines?.includes(id)
-  const tags = placed.tags.filter(({ id }) => !isRemoved(id))
+  const start = Math.min(
+    ...model.masters.map((id) => layout.machines.get(id)!.x),
+    anchor.x - VOTES_WIDTH,
+  )
   const [left, right] = model.masters.length > 0 ? (votes ?? []) : []
   const barStyle = {
-    left: MARGIN,
+    left: start,
     top: anchor.y,
-    width: layout.width - 2 * MARGIN,
-    '--line-at': `${anchor.x - MARGIN}px`,
+    width: layout.width - MARGIN - start,
+    '--line-at': `${anchor.x - start}px`,
     '--magnification': layout.magnification,
   } as CSSProperties
   return (
@@ -39,12 +41,6 @@ export function SplitLine() {
       <svg className="split-layer" width={layout.width} height={layout.height} aria-hidden>
         <path className="split-line" d={parts.map(roundedPath).join('')} data-testid="split-line" />
       </svg>
-      {tags.map(({ id, rect, text }) => (
-        <span key={id} className="split-tag" style={{ left: rect.x + rect.width / 2, top: rect.y }}>
-          <span className="sr-only">{id}: </span>
-          {text}
-        </span>
-      ))}
       {leftRow && (
         <div
           className="split-above"

@@ -1,14 +1,14 @@
 import { Layers2 } from 'lucide-react'
 import { shortPodName } from '../../kinds/pod/names'
-import { STATE_LOOKS } from '../../marks/looks'
-import { CELL_ICON, PodIcon, podToneClass } from '../../marks/pod-icon'
-import { RevisionTag } from '../../marks/revision-tag'
+import { cubeOf, podToneClass, STATE_LOOKS } from '../../marks/looks'
+import { Cube } from '../../marks/pod-cube'
 import type { Cell } from '../pods/cell-allocator'
 import { Detail } from '../pods/detail'
 import { linesFit, measureLines, neededScale } from '../pods/detail-size'
+import { isOld } from '../pods/pod-status'
 import type { StateCount } from './stack-counts'
+import { StackLabel } from './stack-label'
 import { stackRevision } from './stack-revision'
-import { TallStack } from './tall-stack'
 
 interface Props {
   readonly cell: Cell
@@ -30,7 +30,7 @@ export function StackDetail({ cell, counts, maxFactor }: Props) {
   const names = pods.map(({ pod }) => shortPodName(pod))
   const { columns, rows } = tableOf(names, rect)
   const namesFit = linesFit(maxFactor, rect, [head, ...rows])
-  if (!namesFit && cell.squares) return <TallStack cell={cell} counts={counts} />
+  if (!namesFit && cell.squares) return <StackLabel cell={cell} counts={counts} />
   const lines = [
     head,
     ...(namesFit ? rows : counts.map(({ state }) => `00 ${STATE_LOOKS[state].word}`)),
@@ -38,8 +38,8 @@ export function StackDetail({ cell, counts, maxFactor }: Props) {
   return (
     <Detail maxFactor={maxFactor} available={rect} lines={lines}>
       <span className="detail-title">
-        <Layers2 size={14} {...CELL_ICON} />
-        {revision && <RevisionTag {...revision} />}
+        <Layers2 size={14} aria-hidden className="shrink-0" />
+        {revision?.text}
         <b>{name === '' ? 'Other' : name}</b> ×{pods.length}
       </span>
       {namesFit ? (
@@ -49,7 +49,7 @@ export function StackDetail({ cell, counts, maxFactor }: Props) {
         >
           {pods.map((entry, index) => (
             <span key={entry.key} className={`detail-line ${podToneClass(entry.view.state)}`}>
-              <PodIcon view={entry.view} size={11} />
+              <Cube look={cubeOf(entry.view, isOld(entry))} size={13} />
               {names[index]}
             </span>
           ))}
@@ -57,7 +57,7 @@ export function StackDetail({ cell, counts, maxFactor }: Props) {
       ) : (
         counts.map(({ state, count }) => (
           <span key={state} className="detail-line">
-            <PodIcon view={pods.find(({ view }) => view.state === state)!.view} size={11} />
+            <Cube look={cubeOf({ state })} size={13} />
             {count} {STATE_LOOKS[state].word}
           </span>
         ))

@@ -1,14 +1,13 @@
 import { useEffect, useRef } from 'react'
 import { CloseButton } from '../../base/controls/close-button'
 import { useOpenOverlay } from '../../base/controls/open-overlays'
-import { boxAttributes, lookNameOf } from '../../marks/looks'
-import { podToneClass } from '../../marks/pod-icon'
-import { RevisionTag } from '../../marks/revision-tag'
+import { lookNameOf } from '../../marks/looks'
 import { usePage } from '../../session/owners/contexts'
 import { openMenu, select } from '../../session/view/ui-state'
+import { heightOfLines } from '../layout/sizes'
 import type { Cell } from '../pods/cell-allocator'
 import { podSubject } from '../pods/pod-cell'
-import { PodLabel, podTitle, traitsOf } from '../pods/pod-label'
+import { PodLabel, podTitle } from '../pods/pod-label'
 import { useCells } from '../stage-context'
 import { countPodsByState, formatStateCounts } from './stack-counts'
 import { stackRevision } from './stack-revision'
@@ -91,7 +90,7 @@ function List({ cell }: { readonly cell: Cell }) {
     >
       <div className="flex items-center gap-2 border-b border-line px-3 py-1.5 text-sm">
         <b className="truncate">{cell.name || 'Other pods'}</b>
-        {revision && <RevisionTag {...revision} />}
+        {revision?.text}
         <span className="tabular-nums text-muted">×{cell.pods.length}</span>
         <span className="ml-auto truncate text-xs text-muted">
           {formatStateCounts(countPodsByState(cell))}
@@ -103,8 +102,8 @@ function List({ cell }: { readonly cell: Cell }) {
           <li key={entry.key} className="h-6">
             <button
               type="button"
-              className={`pod-cell pod-row ${podToneClass(entry.view.state)}`}
-              {...boxAttributes(lookNameOf(entry.view), traitsOf(entry))}
+              className="pod-cell pod-row"
+              data-look={lookNameOf(entry.view)}
               data-hue={entry.hue}
               title={podTitle(entry)}
               aria-description={`Pod ${entry.pod.metadata.name}, ${entry.view.word}`}
@@ -115,7 +114,7 @@ function List({ cell }: { readonly cell: Cell }) {
                 openMenu(page, { subject: podSubject(entry.key), x, y, opener })
               }}
             >
-              <PodLabel entry={entry} size="slim" width={ROW_WIDTH} />
+              <PodLabel entry={entry} size="line" width={ROW_WIDTH} height={heightOfLines(1)} />
             </button>
           </li>
         ))}

@@ -65,7 +65,13 @@ export default function BeatMarks({
       lastInput = input
       const size = { width: label.current.offsetWidth, height: label.current.offsetHeight }
       const anchors = (actors.length > 0 ? actors : targets).map(({ rect }) => rect)
-      const position = placeLabel(size, { anchors, obstacles, bounds: stage.visible, previous })
+      const position = placeLabel(size, {
+        anchors,
+        obstacles,
+        bounds: stage.visible,
+        previous,
+        laneY: stage.laneY,
+      })
       previous = position
       const avoided = [...obstacles, { ...position, ...size, cost: TEXT_COST }]
       const paths = [...new Set(stops.map((route) => pathThrough(route, avoided, stage)))]

@@ -30,5 +30,8 @@ export function useMarksFrame(geometry: SurfaceGeometry) {
 /** Returns the CSS rule that fills a running component, so that it stands out from the back of a room. */
 export function fillRule(id: string): string {
   const chip = `.stage .component[data-state="running"][data-subject="${CSS.escape(id)}"]`
-  return `${chip} { background: var(--accent); border-color: var(--accent) } ${chip}, ${chip} * { color: var(--on-accent) }`
+  return `${chip} { z-index: 1; background: var(--accent); opacity: 1 }
+    ${chip}, ${chip} * { color: var(--on-accent) }
+    ${chip} > .component-dot { background: currentColor }
+    .machine-body:has([data-subject="${CSS.escape(id)}"]) { --status-opacity: 0 }`
 }

@@ -38,6 +38,12 @@ export class StageMeasure {
     return this.#fromLayout({ x: 0, y: 0, width, height })
   }
 
+  /** The y coordinate of the middle of the lane for a decision's label. Undefined if there is none. */
+  get laneY(): number | undefined {
+    const { laneY } = this.#geometry
+    return laneY && laneY * this.#scale
+  }
+
   /** The part of the stage that is on the screen. */
   get visible(): Rect {
     return this.#fromScreen(this.#root.closest('.stage')!.getBoundingClientRect())
@@ -70,13 +76,13 @@ export class StageMeasure {
       add(range.getBoundingClientRect(), TEXT_COST)
     }
     for (const item of this.#root.querySelectorAll(
-      '[data-subject]:not([data-subject^="wire:"]), .lucide, .machine-band',
+      '[data-subject]:not([data-subject^="wire:"]), .lucide',
     )) {
       const key = /^pod:(.*)/.exec(item.getAttribute('data-subject') ?? '')?.[1]
       // A pod on its way to a worker is about to have its name in its cell.
       const cell = key && isMoving(item) && this.#geometry.rectOf({ kind: 'pod', key })
       if (cell) obstacles.push({ ...this.#fromLayout(cell), cost: TEXT_COST })
-      const isCard = item.matches('[data-subject^="machine:"], .machine-band')
+      const isCard = item.matches('[data-subject^="machine:"]')
       add(item.getBoundingClientRect(), isCard ? CARD_COST : ITEM_COST)
     }
     return obstacles
@@ -99,10 +105,7 @@ export class StageMeasure {
     const element = this.#root.querySelector(`[data-subject="${CSS.escape(id)}"]`)
     const box = element?.getBoundingClientRect()
     if (!box?.width || (id.startsWith('pod:') && isMoving(element!))) return undefined
-    // A tile's tags stand on its top edge.
-    const tag = id.startsWith('pod:') && element?.querySelector('.pod-tag')?.getBoundingClientRect()
-    const top = tag ? Math.min(tag.top, box.top) : box.top
-    return this.#fromScreen({ left: box.left, top, width: box.width, height: box.bottom - top })
+    return this.#fromScreen(box)
   }
 
   #fromScreen({

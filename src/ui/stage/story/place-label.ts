@@ -1,5 +1,6 @@
-// Finds the place for a beat's label: near its actor, and over as little text as possible.
+// Finds the place for a beat's label: near its actor, in its lane or else over as little text as possible.
 import type { Point, Rect } from '../../base/rect'
+import { centre } from '../../base/rect'
 import { TEXT_COST } from './measure'
 import type { Obstacle } from './route'
 
@@ -10,9 +11,12 @@ interface LabelConstraints {
   readonly bounds: Rect
   /** Where the label stands now. It stays there unless another place is clearly better. */
   readonly previous?: Point | undefined
+  /** The middle of a lane that is kept free for a label of one line. */
+  readonly laneY?: number | undefined
 }
 
 const MARGIN = 6
+const LANE_HEIGHT = 24
 const STEP_X = 12
 const STEP_Y = 4
 /** The cost of one pixel of distance, in covered square pixels at cost 1. */
@@ -25,7 +29,7 @@ const MOVE_DISTANCE = 80
 /** Returns the label's top left corner. */
 export function placeLabel(
   { width, height }: Pick<Rect, 'width' | 'height'>,
-  { anchors, obstacles, bounds, previous }: LabelConstraints,
+  { anchors, obstacles, bounds, previous, laneY }: LabelConstraints,
 ): Point {
   const top = { x: bounds.x + bounds.width / 2, y: bounds.y, width: 0, height: 0 }
   const distanceOf = (x: number, y: number) =>
@@ -38,6 +42,12 @@ export function placeLabel(
       }),
     )
   const [left, right] = [bounds.x + MARGIN, bounds.x + bounds.width - MARGIN - width]
+  const isLaneInView =
+    laneY && laneY - height > bounds.y && laneY + height < bounds.y + bounds.height
+  if (isLaneInView && height <= LANE_HEIGHT) {
+    const x = centre(anchors[0] ?? top).x - width / 2
+    return { x: Math.max(left, Math.min(right, x)), y: laneY - height / 2 }
+  }
   const places = previous ? [{ ...previous, distance: -MOVE_DISTANCE }] : []
   for (let y = bounds.y + MARGIN; y + height <= bounds.y + bounds.height - MARGIN; y += STEP_Y) {
     for (let x = Math.max(left, right); x >= left; x -= STEP_X) {

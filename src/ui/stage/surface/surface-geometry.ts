@@ -21,6 +21,10 @@ export interface SurfaceGeometry {
   rects(): ReadonlyMap<string, Rect>
   /** Returns a subject's rectangle even if it has no entry in `rects`, as with a pod in a stack. */
   rectOf(subject: Subject): Rect | undefined
+  /** The cards that a failure's caption must not cover. Undefined if the wires have room for those. */
+  readonly cards?: readonly Rect[]
+  /** The y coordinate of the middle of the lane for a decision's label. Undefined if there is none. */
+  readonly laneY?: number | undefined
   /** The Visitors card, where a request from the internet starts. Undefined if there is none. */
   readonly visitors?: Rect
   /** Returns the wires that carry requests, keyed by id. Called in every frame that has dots. */

@@ -1,15 +1,16 @@
 import { Fragment, memo, type SVGProps } from 'react'
 import type { LinkState, MachineState } from '../../../lab/state'
 import type { Point } from '../../base/rect'
+import { centre } from '../../base/rect'
 import { isAcross } from '../../kinds/machine/split'
 import { latencyText } from '../../marks/latency-text'
 import { useApiTargets, useMachine } from '../../marks/machine-hooks'
 import { sameSubject } from '../../session/subject'
 import { uiStore } from '../../session/view/ui-state'
 import { roundedPath } from '../layout/polyline'
-import { clientWire, entranceWire, etcdWire } from '../layout/wires'
+import { entranceWire, etcdWire } from '../layout/wires'
 import { useSplit } from '../split/use-split'
-import { useStageContext } from '../stage-context'
+import { entranceRect, useStageContext } from '../stage-context'
 import { WireHit } from '../surface/wire'
 
 interface WireProps {
@@ -24,16 +25,17 @@ interface WireProps {
 export function EntranceWires() {
   const { model, layout } = useStageContext()
   const { balancers, clients, workerMasters: masters = model.masters } = model
-  const isDirect = balancers.length === 0 && !model.components
+  const [client, balancer] = [clients[0], balancers[0]]
+  const entrances = balancer ? balancers : model.components ? [] : clients
   return (
     <svg className="wires" width={layout.width} height={layout.height} aria-hidden>
-      <ControlPlaneWire />
-      {(isDirect ? clients : balancers).map((entrance) => (
+      {client && balancer ? (
+        <EntranceWire source={client} target={balancer} />
+      ) : (
+        <path d={roundedPath(layout.clientWire)} className="wire" />
+      )}
+      {entrances.map((entrance) => (
         <Fragment key={entrance}>
-          {!isDirect &&
-            clients.map((client) => (
-              <EntranceWire key={client} source={client} target={entrance} />
-            ))}
           <CurtainWire source={entrance} />
           {masters.map((master) => (
             <EntranceWire key={master} source={entrance} target={master} />
@@ -49,33 +51,25 @@ export function EntranceWires() {
   )
 }
 
-/** The wire from the client to the card of a real cluster's control plane. */
-function ControlPlaneWire() {
-  const { model, layout } = useStageContext()
-  const [from, to] = [layout.machines.get(model.clients[0]!), layout.controlPlane]
-  if (!from || !to) return null
-  return <path d={roundedPath(clientWire(from, to))} className="wire" />
-}
-
 /** The wire from a load balancer to the card that represents hosted or folded masters. */
 function CurtainWire({ source }: { readonly source: string }) {
-  const { machines, tiers, curtain = tiers?.[0]?.line } = useStageContext().layout
-  const from = machines.get(source)
+  const stage = useStageContext()
+  const { tiers, curtain = tiers?.[0]?.line } = stage.layout
+  const from = entranceRect(stage, source)
   if (!from || !curtain) return null
-  const across = `M${from.x + from.width},${from.y + from.height / 2}H${curtain.x}`
-  const down = `M${from.x + from.width / 2},${from.y + from.height}V${curtain.y}`
-  return <path d={curtain.y < from.y + from.height ? across : down} className="wire" />
+  return <path d={`M${centre(from).x},${from.y + from.height}V${curtain.y}`} className="wire" />
 }
 
 const EntranceWire = memo(function EntranceWire({ source, target }: WireProps) {
-  const { layout } = useStageContext()
+  const stage = useStageContext()
+  const { layout } = stage
   const to = useMachine(target)
   const isHealthy = useApiTargets()?.find(({ machine }) => machine === target)?.isHealthy
-  const from = layout.machines.get(source)
+  const from = entranceRect(stage, source)
   const end = layout.machines.get(target)
   if (!from || !end) return null
   const across = end.y < layout.entranceBottom
-  const points = across ? entranceWire(layout, end, from) : entranceWire(layout, from, end)
+  const points = across ? layout.clientWire : entranceWire(layout, from, end)
   const mark = points[points.length - 2] ?? points[0]!
   const label = across
     ? { x: (points[0]!.x + points[1]!.x) / 2, y: mark.y - 6, textAnchor: 'middle' as const }

@@ -1,74 +1,81 @@
-import { centre, type Rect } from '../../base/rect'
-import { DOOR_HEIGHT, isOutside } from '../layout/edge'
-import { estimateWidth, MARGIN, SPACING } from '../layout/sizes'
+// Routes `exec`, `attach`, `logs -f` and `port-forward`. Each passes an API server, and then the
+// kubelet of the pod's node.
+
+import type { Point, Rect } from '../../base/rect'
+import { centre } from '../../base/rect'
+import { heartbeatPath } from '../layout/heartbeat-path'
+import { SPACING } from '../layout/sizes'
 import type { StageLayout } from '../layout/stage-layout'
-import { descend, type WireEnd } from '../layout/traffic-wires'
-import { clientWire } from '../layout/wires'
 
-const [ABOVE_YOU, BELOW_WORKERS] = [2.5, 1.5]
-/** The distance from the top of You to a label that stands above the load balancer. */
-const ABOVE_DOOR = 10
-/** The room on both sides of a label together. */
-const LABEL_PADDING = 14
-
-type PodEnd = WireEnd & { readonly machine: Rect; readonly label?: string }
-/** The x coordinate at which a wire runs down, and the room for its label. */
-type Run = Record<'margin' | 'labelWidth', number>
-
-/**
- * Routes from the user's card along the stage's margin, past all Services, to a pod. If the wire passes a card on
- * the edge, `toDoor` is its part before that card.
- */
-export function forwardPath(layout: StageLayout, you: Rect, pod: PodEnd) {
-  const { rect, machine } = pod
-  const isOnMaster = machine.y < layout.waiting.y
-  const rows = isOnMaster ? undefined : layout.rows
-  const isLeft = !isOnMaster || centre(machine).x < layout.width / 2
-  const margin = isLeft ? MARGIN / 2 : layout.width - MARGIN / 2
-  const { toDoor, points, labelAt } = (isOutside(layout, you) ? throughDoor : toMargin)(
-    layout,
-    you,
-    { margin, labelWidth: estimateWidth(pod.label ?? '') + LABEL_PADDING },
-  )
-  const below = { x: centre(rect).x, y: rect.y + rect.height }
-  const level = isOnMaster ? machine.y : layout.channelTop + BELOW_WORKERS
-  const fromPod = rows
-    ? [below, { ...below, y: Math.min(below.y + rows.wireDrop, rows.foot.y) }]
-    : descend(layout, { ...pod, side: 'right' }, { track: { index: 0, count: 1 }, level })
-  const corner = { x: margin, y: fromPod.at(-1)!.y }
-  return { toDoor, points: [...points, corner, ...fromPod.toReversed()], labelAt }
+export interface ForwardEnds {
+  /** The master whose API server the wire passes. Undefined if the stage shows no master. */
+  readonly master: string | undefined
+  readonly node: string
+  readonly pod: Rect
 }
 
-/** Enters the cluster at the API's address, and leaves the wire to the masters for the margin. */
-function throughDoor(layout: StageLayout, you: Rect, { margin, labelWidth }: Run) {
-  const { edge, machines, controlPlane, entranceBottom, density } = layout
-  const isOnEdge = ({ y, height }: Rect) => y < edge!.y && edge!.y + DOOR_HEIGHT / 2 < y + height
-  const card = controlPlane ?? [...machines.values()].find(isOnEdge)
-  const [start, last] = [card ? clientWire(you, card) : [], card ?? you]
-  const y = entranceBottom + SPACING[density].wireRow / 2
-  const { x } = centre(last)
-  const points = [
-    { x, y: last.y + last.height },
-    { x, y },
-    { x: margin, y },
-  ]
-  const labelX = card ? start.at(-1)!.x + labelWidth / 2 : you.x - labelWidth / 2
-  return { toDoor: start, points, labelAt: { x: labelX, y: you.y + ABOVE_DOOR } }
-}
+/** The distance from a card's left side, or from a pod's top, to the wire. */
+const INSET = 3
 
-/** Leaves the user's card sideways if nothing is there. Otherwise it runs above the top row, unlabeled. */
-function toMargin(layout: StageLayout, you: Rect, { margin, labelWidth }: Run) {
-  const { x, y } = centre(you)
-  const label = layout.workerMasters ? undefined : layout.controlLabel
-  const isBlocked = [...layout.machines.values(), layout.provider, layout.curtain, label].some(
-    (one) => one && one !== you && one.y < y && y < one.y + one.height && one.x < x === margin < x,
-  )
-  const start = isBlocked ? { x, y: you.y } : { x: margin < x ? you.x : you.x + you.width, y }
-  const level = isBlocked ? you.y - ABOVE_YOU : y
-  const hasRoom = !isBlocked && Math.abs(start.x - margin) >= labelWidth
-  return {
-    toDoor: [],
-    points: [start, { x: start.x, y: level }, { x: margin, y: level }],
-    labelAt: hasRoom ? { x: (start.x + margin) / 2, y } : undefined,
+/** Passes down the left side of each card, where its API server or its kubelet stands. */
+export function forwardPath(
+  layout: StageLayout,
+  { master = '', node, pod }: ForwardEnds,
+): readonly Point[] {
+  const { machines, apiDoor, workersTop, density } = layout
+  const [server, worker] = [machines.get(master), machines.get(node)!]
+  const host = machines.get(layout.terminalHost ?? '')
+  const points = [...layout.clientWire]
+  const start = apiDoor ? centre(apiDoor) : host && { x: host.x + INSET, y: host.y }
+  if (start) points.push(start)
+  /** Continues up or down to `y`, and then across to `x`. */
+  const turn = (y: number, x: number) => points.push({ x: points.at(-1)?.x ?? x, y }, { x, y })
+  const enter = (card: Rect) => {
+    const [rail, ...rest] =
+      card.y < workersTop ? [] : heartbeatPath(layout, card).slice(1).reverse()
+    if (rail) turn(rail.y, rail.x)
+    points.push(...rest)
+    turn(card.y - INSET, card.x + INSET)
   }
+
+  const upper = [...machines.values()].filter(
+    ({ y }) => y >= layout.entranceBottom && y < workersTop,
+  )
+  if (server) enter(server)
+  else if (start && upper[0]) turn(upper[0].y - INSET, gapNear(start.x, upper))
+  if (server && server.y < workersTop && server !== worker) {
+    const below = upper.filter(({ y }) => y > server.y)
+    turn(server.y + server.height + INSET, gapNear(server.x + INSET, below))
+  } else if (server && server !== worker) {
+    // A master among the workers has pods below its API server, so the wire leaves as it came.
+    turn(server.y + SPACING[density].head + SPACING[density].componentRow / 2, server.x + INSET)
+    const [top, ...rest] = heartbeatPath(layout, server)
+    turn(server.y - INSET, top!.x)
+    points.push(...rest)
+  }
+  if (server !== worker) enter(worker)
+  turn(pod.y - INSET + 1, centre(pod).x)
+  return [...points, { x: centre(pod).x, y: pod.y }]
+}
+
+/** Returns the x coordinate nearest to `x` at which a wire can run down between some cards. */
+function gapNear(x: number, cards: readonly Rect[]): number {
+  const sides = cards.flatMap((card) => [card.x - INSET, card.x + card.width + INSET])
+  const free = [x, ...sides].filter((at) =>
+    cards.every((card) => at < card.x || at > card.x + card.width),
+  )
+  return free.sort((a, b) => Math.abs(a - x) - Math.abs(b - x))[0]!
+}
+
+/** The page doesn't know which API server the load balancer chose, so it draws the one nearest to the door. */
+export function nearestMaster(
+  { machines, apiDoor }: StageLayout,
+  masters: readonly string[],
+): string | undefined {
+  const offsetOf = (id: string) => {
+    const card = machines.get(id)
+    return card && apiDoor ? Math.abs(centre(card).x - centre(apiDoor).x) : 0
+  }
+  const topOf = (id: string) => machines.get(id)?.y ?? 0
+  return masters.toSorted((a, b) => topOf(a) - topOf(b) || offsetOf(a) - offsetOf(b))[0]
 }

@@ -1,11 +1,15 @@
 import { splitKey } from '../../../api/object'
 import { inflate } from '../../base/rect'
-import { useLab, useValue } from '../../session/sources/hooks'
+import { componentSubject } from '../../kinds/machine/component-catalog'
+import { useApiTargets } from '../../marks/machine-hooks'
+import { useLab } from '../../session/sources/hooks'
 import { usePointedAt } from '../../session/view/pointed-at'
 import { roundedPath } from '../layout/polyline'
+import { estimateWidth } from '../layout/sizes'
 import { useCells, useStageContext } from '../stage-context'
+import { subjectId } from '../surface/surface-geometry'
 import { WireHit } from '../surface/wire'
-import { forwardPath } from './forward-path'
+import { forwardPath, nearestMaster } from './forward-path'
 
 interface PodConnection {
   readonly command: string
@@ -36,27 +40,30 @@ function useConnections(): readonly PodConnection[] {
 
 /** Draws each open port-forward, exec, attach and followed log as a wire from the user's computer to its pod. */
 export default function ForwardWires() {
-  const { layout, model, views } = useStageContext()
-  const [cells, disks, connections] = [useCells(), useValue(views.disks), useConnections()]
-  const you = layout.machines.get(model.clients[0] ?? '') ?? layout.youTag
-  // The wires share their first part, where the label stands.
-  const hasOneCommand = new Set(connections.map(({ command }) => command)).size === 1
+  const { layout, model } = useStageContext()
+  const [cells, connections] = [useCells(), useConnections()]
+  const serving = useApiTargets()?.flatMap(({ isHealthy, machine }) => (isHealthy ? machine : []))
+  const master = nearestMaster(
+    layout,
+    serving?.[0] ? serving : (model.workerMasters ?? model.masters),
+  )
+  const commands = new Set(connections.map(({ command }) => command))
+  const [start, corner] = layout.clientWire
   return (
     <svg className="wires" width={layout.width} height={layout.height} aria-hidden>
       {connections.map(({ command, pod: key, podUid, title }) => {
         const { pod, location = '' } = cells.podIndex.pod(key) ?? {}
-        const [rect, machine] = [cells.of(key)?.rect, layout.machines.get(location)]
-        if (!you || !rect || !machine || (podUid && pod?.metadata.uid !== podUid)) return null
-        const hasDisks = disks.some(({ node }) => node === location)
-        const { toDoor, points, labelAt } = forwardPath(layout, you, {
-          rect,
-          machine,
-          hasDisks,
-          label: command,
-        })
-        const path = [toDoor, points]
-          .flatMap((part) => (part[0] ? roundedPath(part) : []))
-          .join(' ')
+        const rect = cells.of(key)?.rect
+        if (!rect || !layout.machines.has(location) || (podUid && pod?.metadata.uid !== podUid))
+          return null
+        const path = roundedPath(forwardPath(layout, { master, node: location, pod: rect }))
+        const stops = [
+          componentSubject(master ?? '', 'kube-apiserver'),
+          componentSubject(location, 'kubelet'),
+        ]
+        const selector = stops
+          .map((stop) => `.stage [data-subject="${CSS.escape(subjectId(stop))}"]`)
+          .join()
         return (
           <g
             key={title + key}
@@ -66,17 +73,24 @@ export default function ForwardWires() {
             data-command={command}
           >
             <path d={path} className="flow-line" strokeWidth={2} />
-            {/* In a row, the wire shares its last part with those of a Service. */}
             <rect {...inflate(rect, 1)} rx={9} className="flow-line" strokeWidth={2} />
-            {labelAt && hasOneCommand && (
-              <text {...labelAt} className="flow-rate">
-                {command}
-              </text>
-            )}
-            <WireHit path={path} subject={{ kind: 'pod', key }} title={title} />
+            <style>{`${selector} { box-shadow: inset 0 0 0 1.5px var(--accent) }`}</style>
+            <WireHit
+              path={path}
+              subject={{ kind: 'pod', key }}
+              title={`${title}. It passes an API server and the kubelet of ${location}.`}
+            />
           </g>
         )
       })}
+      {start &&
+        corner &&
+        commands.size === 1 &&
+        corner.x - start.x >= estimateWidth([...commands][0]!) && (
+          <text x={(start.x + corner.x) / 2} y={start.y} className="forward-wire flow-rate">
+            {[...commands]}
+          </text>
+        )}
     </svg>
   )
 }

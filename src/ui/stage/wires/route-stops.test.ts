@@ -16,7 +16,7 @@ const gateway: EntryPoint = {
   serviceByUrl: {},
 }
 const balancers = [{ ip: gateway.address, service: 'sys/proxy' }]
-const context = { entryPoints: [gateway], balancers, dns: 'sys/dns' }
+const context = { entryPoints: [gateway], balancers, dns: 'sys/dns', hasCell: () => false }
 const gate = 'HTTPRoute a/web'
 const web = { service: 'a/web', pod: 'a/web-1' }
 const proxy = { balancer: gateway.address, service: 'sys/proxy', pod: 'sys/proxy-1' }
@@ -32,6 +32,18 @@ it.each<[RequestRoute, string]>([
   [{ caller: 'outside', stream: 'traffic', service: 'a/web' }, 'visitors a/web'],
 ])('leads %j through %s', (route, stops) => {
   expect(stopsOfRoute(route, undefined, context).join(' ')).toBe(stops)
+})
+
+it("leads a request through the proxy's pod, and from there past the Service to the app's pod", () => {
+  const stopsOf = (route: RequestRoute) =>
+    stopsOfRoute(route, undefined, { ...context, hasCell: () => true }).join(' ')
+  expect(stopsOf({ caller: 'internet', gate, ...proxy })).toBe(
+    'visitors balancer:sys/proxy /site pod:sys/proxy-1',
+  )
+  expect(stopsOf({ caller: 'pod/sys/proxy-1', gate, ...web })).toBe('pod:sys/proxy-1 pod:a/web-1')
+  expect(stopsOf({ caller: 'pod/sys/proxy-1', gate, service: 'a/web' })).toBe(
+    'pod:sys/proxy-1 a/web',
+  )
 })
 
 it("doesn't blame a Service for a failed lookup or a dead node", () => {

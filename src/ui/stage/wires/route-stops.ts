@@ -13,6 +13,8 @@ export interface StopContext {
   readonly balancers: readonly Pick<BalancerState, 'ip' | 'service'>[]
   /** The key of the cluster DNS Service. */
   readonly dns: string
+  /** Whether the stage has a cell for a pod. */
+  hasCell(pod: string): boolean
 }
 
 /** Whether a load balancer has an address. A dual-stack one has two. */
@@ -21,13 +23,13 @@ export const hasAddress = ({ ip }: Pick<BalancerState, 'ip'>, address: string | 
 
 /**
  * Returns the stops of a leg in order: keys of `trafficCards`, pods and machines. The stage may not
- * show them all. An Ingress or Gateway stands for its proxy's pods, so a leg goes on to such a pod
- * only if it matched no rule or got no response, as when the pod is dead.
+ * show them all. A request to an Ingress or Gateway goes to a pod of its proxy, which calls the
+ * app's pod directly. Where the stage has no cell for the proxy, the Ingress's card stands for it.
  */
 export function stopsOfRoute(
   route: RequestRoute,
   outcome: RequestOutcome | undefined,
-  { entryPoints, balancers, dns }: StopContext,
+  { entryPoints, balancers, dns, hasCell }: StopContext,
 ): readonly string[] {
   const { caller, service, pod, entry } = route
   const isFromPod = caller.startsWith('pod/')
@@ -57,9 +59,14 @@ export function stopsOfRoute(
   const entryPoint = matching.find(isAtAddress) ?? matching[0]
   if (entryPoint) {
     const isBackend = !service || entryPoint.backends.some((backend) => backend.service === service)
-    return isFromPod && isBackend
-      ? [entryPoint.path, ...target]
-      : [...entrance, entryPoint.path, ...(isLost ? target : [])]
+    if (!isFromPod || !isBackend)
+      return [
+        ...entrance,
+        entryPoint.path,
+        ...(isLost ? target : pod && hasCell(pod) ? [podStop(pod)] : []),
+      ]
+    if (!hasCell(caller.slice('pod/'.length))) return [entryPoint.path, ...target]
+    return [origin, ...(pod ? [podStop(pod)] : target)]
   }
   // Ingresses of one class share an address, and an unmatched leg belongs to none in particular.
   const addressed = entryPoints.filter(isAtAddress).map(({ path }) => path)

@@ -82,9 +82,7 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
           .toSorted((a, b) => layerOf(a) - layerOf(b))
           .map((wire) => {
             const { id, from } = wire.edge
-            const drawn = (
-              <Wire key={id} {...wire} isAtAnyWorker={wire.isAtAnyWorker && !hasDoors} />
-            )
+            const drawn = <Wire key={id} {...wire} />
             if (from !== VISITORS) return drawn
             return (
               <Suspense key={id}>
@@ -150,11 +148,6 @@ const Wire = memo(
         data-pod={pod}
         data-service={pod && edge.from}
       >
-        {wire.isAtAnyWorker && (
-          <text {...edge.points.at(-1)} dx={8} dy={5} className="wire-note">
-            via any worker
-          </text>
-        )}
         {wire.rule && (
           <text {...edge.points.at(-1)} dx={-6} dy={5} textAnchor="end" className="wire-note">
             {wire.rule}

@@ -6,7 +6,7 @@ import type { ServiceEndpoint } from '../../kinds/service/endpoints'
 import type { Subject } from '../../session/subject'
 import { balancerKey, VISITORS } from '../layout/service-row'
 import { hasAddress, podStop } from './route-stops'
-import { SINGLE_WIRES_MAX, type TrafficEdge, type Wiring } from './wiring'
+import { isProxyStop, SINGLE_WIRES_MAX, type TrafficEdge, type Wiring } from './wiring'
 
 export interface TrafficWire {
   readonly edge: TrafficEdge
@@ -60,7 +60,8 @@ export function listWires(wiring: Wiring, options: Options): readonly TrafficWir
     }
   }
   for (const edge of options.used) {
-    add([edge], wiring.input.layout.trafficCards.has(edge.from) ? 'detour' : 'call')
+    const isVisit = wiring.input.layout.trafficCards.has(edge.from) || isProxyStop(edge.from)
+    add([edge], isVisit ? 'detour' : 'call')
   }
   return [...wires.values()]
 }
@@ -75,9 +76,9 @@ function ruleText(serviceByUrl: EntryPoint['serviceByUrl'], service: string): st
   return others.length > 0 ? `${text} +${others.length}` : text
 }
 
-const WEIGHED_SERVICES_MIN = 3
+const WEIGHED_SERVICES_MIN = 7
 
-/** Among several Services, only a failing one has strong wires. `failing` has the ids of edges. */
+/** Among many Services, only a failing one has strong wires. `failing` has the ids of edges. */
 export function weighWires(
   wires: readonly TrafficWire[],
   { services, down, failing }: Record<'services' | 'down' | 'failing', readonly string[]>,

@@ -1,5 +1,6 @@
 // Joins the stops of requests with wires, in the machines arrangement.
 
+import { splitKey } from '../../../api/object'
 import type { RequestOutcome, RequestRoute } from '../../../lab/traffic/requests'
 import { viewsOf } from '../../kinds/cluster/views'
 import type { ServiceEndpoint } from '../../kinds/service/endpoints'
@@ -14,6 +15,7 @@ import type { StageLayout } from '../layout/stage-layout'
 import { trafficWire, type WireEnd } from '../layout/traffic-wires'
 import type { Cells } from '../pods/cell-allocator'
 import { requestCounts, tracedLegs } from '../requests/flow-context'
+import { isProxyNamespace } from '../rows/row'
 import { rowWire } from '../rows/row-wire'
 import { isLargeAppOf } from '../rows/use-rows'
 import { cellsOf, type StageContextValue } from '../stage-context'
@@ -51,6 +53,11 @@ const subjectOfStop = ({ id }: Stop): Subject =>
     ? { kind: 'pod', key: id.slice(podStop('').length) }
     : serviceRowSubject(id)
 
+/** Whether a stop is a pod of the controller of an Ingress or Gateway. */
+export const isProxyStop = (stop: string): boolean =>
+  stop.startsWith(podStop('')) &&
+  isProxyNamespace(splitKey(stop.slice(podStop('').length)).namespace)
+
 /** The wires for one placement of the cards and pods. Each is routed on first use. */
 export class Wiring {
   readonly input: WiringInput
@@ -66,7 +73,8 @@ export class Wiring {
     const isBundled =
       !layout.rows && keys.some((key) => (endpoints.get(key)?.length ?? 0) > SINGLE_WIRES_MAX)
     const [origin = ''] = keys
-    const hidesCall = callers && origin.startsWith(podStop('')) && !callers.includes(origin)
+    const isCall = origin.startsWith(podStop('')) && !isProxyStop(origin)
+    const hidesCall = callers && isCall && !callers.includes(origin)
     const stops = keys.slice(hidesCall ? 1 : 0).flatMap((key) => this.#stopOf(key, isBundled) ?? [])
     return stops.flatMap((to, index) => {
       const from = stops[index - 1]
@@ -106,11 +114,11 @@ export class Wiring {
     const id = `${from.id}>${to.id}`
     let edge = this.#edges.get(id)
     if (!edge) {
-      const { layout, services, hues } = this.input
+      const { layout, services, hues, cells } = this.input
       const index = Math.max(...[from.id, to.id].map((key) => services.indexOf(key)))
       // A wire without a Service runs between the tracks of the Services.
       const track = { index: index < 0 ? -0.4 : index, count: services.length }
-      const hue = hues[from.id] ?? hues[to.id]
+      const hue = hues[from.id] ?? hues[to.id] ?? cells.podIndex.pod(subjectOfStop(to).key)?.hue
       const route = layout.rows
         ? { points: rowWire(layout, from, to), crowded: { ends: [from, to].map(subjectOfStop) } }
         : trafficWire(layout, [from, to], track)
@@ -170,6 +178,7 @@ function wiringSources(session: Session, stage: StageContextValue) {
         diskNodes: stage.views.disks.get().flatMap(({ node }) => node ?? []),
         callers: callers.get(),
         dns: stage.model.dns,
+        hasCell: (pod) => !!cellsOf(stage).of(pod),
         hues: hues.get().services,
         endpoints: endpoints.get(),
         entryPoints: [...entryPoints.get().values()],

@@ -1,7 +1,14 @@
 import './workloads.css'
+import type { Pod } from '../../../api/generated/core-v1'
 import { controllerOf } from '../../../api/object'
 import { groupBy } from '../../../std/group-by'
-import { type Replicas, SOCKETS_MAX, socketsOf } from '../../kinds/workloads/sockets'
+import { firstFitting } from '../../base/text-width'
+import { viewsOf } from '../../kinds/cluster/views'
+import { podView } from '../../kinds/pod/state'
+import type { Replicas, Socket } from '../../kinds/workloads/sockets'
+import { SOCKETS_MAX, socketsOf } from '../../kinds/workloads/sockets'
+import { cubeOf } from '../../marks/looks'
+import type { CubeLook } from '../../marks/pod-cube'
 import { Cube } from '../../marks/pod-cube'
 import { useSession } from '../../session/owners/contexts'
 import { perSession } from '../../session/owners/stores'
@@ -9,39 +16,44 @@ import { derive, deriveAsIs } from '../../session/sources/derive'
 import { useDerived } from '../../session/sources/hooks'
 import { revisionMarks, templateOf } from '../pods/pod-revisions'
 
-/** The least width of a socket with its gap, in pixels. */
+/** The least width of a socket, in pixels. */
 export const SOCKET_PITCH_MIN = 13
+/** The room for the line before the extra pods. It must match workloads.css. */
+const DIVIDER_WIDTH = 5
 const WORDS = { full: 'ready', starting: 'starting', unready: 'not ready', empty: 'missing' }
 
-/** Pods by the UID of their controller, or of their ReplicaSet's Deployment. */
-const podsByWorkload = perSession(({ cluster: { pods, replicaSets } }) =>
+/** Pods by the UID of their controller, and also by that of their ReplicaSet's Deployment. */
+const podsByOwner = perSession(({ cluster: { pods, replicaSets } }) =>
   deriveAsIs([pods, replicaSets], () => {
-    const owners = new Map(replicaSets.all().map((set) => [set.metadata.uid, controllerOf(set)]))
-    return groupBy(pods.all(), (pod) => {
-      const uid = controllerOf(pod)?.uid
-      return owners.get(uid)?.kind === 'Deployment' ? owners.get(uid)?.uid : uid
-    })
+    const owners = new Map(
+      replicaSets.all().map((set) => [set.metadata.uid, controllerOf(set)?.uid]),
+    )
+    const ownerOf = (pod: Pod) => controllerOf(pod)?.uid
+    return new Map([
+      ...groupBy(pods.all(), (pod) => owners.get(ownerOf(pod))),
+      ...groupBy(pods.all(), ownerOf),
+    ])
   }),
 )
 
 interface Props {
   readonly replicas: Replicas
-  /** The room for the sockets, which shrink or wrap to fit, in pixels. */
+  /** The room for the cubes, which shrink or wrap to fit, in pixels. */
   readonly width: number
   readonly height: number
 }
 
-/** A workload's sockets, or a bar of its ready pods if it wants many. */
+/** A cube for each pod that a workload wants, and then its extra pods. Without room, it counts them. */
 export function SocketRow(props: Props) {
-  const { ready, wanted } = props.replicas
-  if (wanted <= SOCKETS_MAX) return <Sockets {...props} />
-  const percent = (100 * ready) / wanted
+  const { replicas, width, height } = props
+  const { ready, wanted } = replicas
+  const lines = height >= 2 * SOCKET_PITCH_MIN ? 2 : 1
+  if (wanted <= SOCKETS_MAX && Math.ceil(wanted / lines) * SOCKET_PITCH_MIN <= width)
+    return <Sockets {...props} />
+  const forms = [`${ready} of ${wanted} ready`, `${ready} of ${wanted}`, `${ready}/${wanted}`]
   return (
-    <span className="grid flex-none text-center" style={{ width: props.width }}>
-      <span className="h-2 rounded-sm border border-(--hue)" data-testid="socket-bar">
-        <span className="block h-full max-w-full bg-(--hue)" style={{ width: `${percent}%` }} />
-      </span>
-      {ready} ready
+    <span className="text-muted" data-testid="socket-bar">
+      {firstFitting(forms, width)}
     </span>
   )
 }
@@ -49,37 +61,41 @@ export function SocketRow(props: Props) {
 function Sockets({ replicas: { kind, uid, wanted, firstOrdinal }, width, height }: Props) {
   const session = useSession()
   const sockets = useDerived(() => {
-    const [pods, marks] = [podsByWorkload(session), revisionMarks(session)]
-    return derive([pods, marks], () =>
-      socketsOf(
-        { kind, wanted, firstOrdinal },
-        pods.get().get(uid) ?? [],
-        (pod) => marks.get().get(templateOf(pod))?.latest === false,
-      ).slice(0, 2 * SOCKETS_MAX),
+    const [pods, marks] = [podsByOwner(session), revisionMarks(session)]
+    const { nodeReady } = viewsOf(session)
+    const lookOf = ({ pod: key = '', isOld }: Socket): CubeLook => {
+      const pod = session.cluster.pods.get(key)
+      if (!pod) return 'missing'
+      return cubeOf(
+        podView(pod, { nodeReady: nodeReady.get()[pod.spec.nodeName ?? ''] ?? 'True' }),
+        isOld,
+      )
+    }
+    const isOld = (pod: Pod) => marks.get().get(templateOf(pod))?.latest === false
+    return derive([pods, marks, nodeReady], () =>
+      socketsOf({ kind, wanted, firstOrdinal }, pods.get().get(uid) ?? [], isOld)
+        .slice(0, 2 * SOCKETS_MAX)
+        .map((socket) => ({ ...socket, look: lookOf(socket) })),
     )
   }, [session, kind, uid, wanted, firstOrdinal])
-  const pitchIn = (lines: number) =>
-    Math.min(height / lines, (width - 3) / Math.ceil(sockets.length / lines))
-  const size = Math.floor(Math.max(pitchIn(1), pitchIn(2))) - 3
+  const room = width - (sockets.length > wanted ? DIVIDER_WIDTH : 0)
+  const sizeIn = (lines: number) =>
+    Math.min(height / lines, room / Math.ceil(sockets.length / lines))
+  const size = Math.floor(Math.max(sizeIn(1), sizeIn(2)))
   const counts = [...groupBy(sockets, ({ state }) => WORDS[state])]
   const label = counts.map(([word, { length }]) => `${length} ${word}`).join(', ')
   return (
-    <span
-      className="flex flex-none flex-wrap gap-x-[3px]"
-      style={{ maxWidth: width }}
-      role="img"
-      aria-label={label || 'none'}
-    >
-      {sockets.map(({ state, pod, isOld }, index) => (
+    <span className="sockets" style={{ maxWidth: width }} role="img" aria-label={label || 'none'}>
+      {sockets.map(({ state, pod, look }, index) => (
         <Cube
           // biome-ignore lint/suspicious/noArrayIndexKey: a socket is its position
           key={index}
-          state={state}
-          width={size}
+          look={look}
+          size={size}
+          data-state={state}
           data-testid={index < wanted ? 'socket' : 'extra-pod'}
           data-first-extra={index === wanted || undefined}
           data-pod={pod}
-          isOld={isOld}
         />
       ))}
     </span>

@@ -1,4 +1,4 @@
-// The content of the workload row: owners, the objects they own and their autoscalers.
+// The content of the workloads' cards: owners, the objects they own and their autoscalers.
 
 import type { ReplicaSet } from '../../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
@@ -19,16 +19,12 @@ import { type Replicas, replicasOf } from '../../kinds/workloads/sockets'
 import type { ClusterTables } from '../../session/objects/cluster-store'
 import { subjectOf } from '../../session/objects/object-path'
 import type { Subject } from '../../session/subject'
-import { DEFAULT_TEXT_SIZE, estimateWidth } from '../layout/sizes'
-import {
-  type ChainOutline,
-  type ChipOutline,
-  SIBLING_GAP,
-  WORKLOAD_RANK,
-} from '../layout/workload-row'
+import { estimateWidth } from '../layout/sizes'
+import type { ChainOutline } from '../layout/workload-cards'
+import { WORKLOAD_RANK } from '../layout/workload-cards'
 import { subjectId } from '../surface/surface-geometry'
 
-/** One object in the workload row. */
+/** One object on a card. */
 export interface Chip {
   readonly subject: Subject
   /** The object's `namespace/name`. */
@@ -41,7 +37,7 @@ export interface Chip {
   readonly text: string
   /** The state in few words, such as `0 of 3`. */
   readonly briefText: string
-  /** What both texts add to the counts, such as `, paused`, or ''. */
+  /** What both texts add to the counts, such as `paused`, or ''. */
   readonly note: string
   /** Why it is stuck, also if a machine causes that. Undefined if it isn't. */
   readonly stuck?: string | undefined
@@ -165,8 +161,8 @@ function isScaledBy(target: KubeObject, { metadata, spec }: HorizontalPodAutosca
 }
 
 /**
- * Returns the chips of an owner's latest dependents, or of a Deployment's newest ReplicaSet and the
- * older ones that still have pods.
+ * Returns the chips of an owner's latest dependents, or of a Deployment's ReplicaSets while several are
+ * in use, after a rollback, and while a lesson points at them.
  */
 function ownedChips(owner: KubeObject, owned: readonly KubeObject[], input: ChainInput): Chip[] {
   if (owner.kind !== 'Deployment') {
@@ -178,7 +174,13 @@ function ownedChips(owner: KubeObject, owned: readonly KubeObject[], input: Chai
   }
   const sets = (owned as ReplicaSet[]).toSorted((a, b) => revisionOf(a) - revisionOf(b))
   const newest = sets.at(-1)
-  const inUse = sets.filter((set) => set === newest || isInUse(set))
+  // A rollback reuses a ReplicaSet, and keeps the one that it left.
+  const isRolledBack = !!newest?.metadata.annotations?.['deployment.kubernetes.io/revision-history']
+  const inUse = sets.filter(
+    (set) => set === newest || isInUse(set) || (isRolledBack && set === sets.at(-2)),
+  )
+  const isPointedAt = input.focus?.kinds.includes('ReplicaSet')
+  if (inUse.length === 1 && !isPointedAt) return []
   return inUse.slice(-OWNED_MAX).map((set) => {
     const chip = chipOf(set, input)
     const revision = { text: `rev ${revisionOf(set)}`, latest: set === newest }
@@ -198,11 +200,9 @@ function chipOf(object: KubeObject, { kinds, diagnosis }: ChainInput): Chip {
   // A later object of the same Apply often removes the reason for a refusal.
   const isRetrying = status.word === 'FailedCreate' && entry?.state === 'waiting'
   const tone = stuck ? 'red' : isRetrying ? 'blue' : status.tone
-  // A note widens the chip, and a machine's fault must move no card.
   const lacksComponent = !!stuck && !!progress && traitsOf(entry?.cause).mark === 'component'
-  const isMistake =
-    stuck && progress && !lacksComponent && (entry?.source?.type ?? 'object') === 'object'
-  const note = (!isRetrying && noteOf(status.word)) || (isMistake ? `, ${stuck}` : '')
+  const note = (!isRetrying && NOTES[status.word]) || ''
+  const suffix = note && `, ${note}`
   const summary = progress ? progressSummary(progress) : (kinds.summaryOf(object) ?? status.word)
   const hasState =
     status.word === 'Terminating' || !(status.word === 'Stored' || STATELESS_KINDS.includes(kind))
@@ -212,8 +212,8 @@ function chipOf(object: KubeObject, { kinds, diagnosis }: ChainInput): Chip {
     kind,
     name: metadata.name,
     shortName: kind === 'CustomResourceDefinition' ? metadata.name.split('.')[0]! : metadata.name,
-    text: progress ? summary + note : summary,
-    briefText: progress ? `${progress.done} of ${progress.desired}${note}` : summary,
+    text: progress ? summary + suffix : summary,
+    briefText: progress ? `${progress.done} of ${progress.desired}${suffix}` : summary,
     note,
     stuck,
     lacksComponent,
@@ -237,48 +237,8 @@ const NOTES: { readonly [word: string]: string } = {
   DeadlineExceeded: 'failed',
 }
 
-function noteOf(word: string): string {
-  return NOTES[word] ? `, ${NOTES[word]}` : ''
-}
-
 function progressSummary({ done, desired, label }: Progress): string {
   return done > desired ? `${done} ${label}, wants ${desired}` : `${done} of ${desired} ${label}`
-}
-
-/** Widths in pixels: the most room for a name and for a state, and a chip's icon, gaps and padding. */
-const NAME_WIDTH_MAX = 290
-const TEXT_WIDTH_MAX = 230
-const CHIP_SPACING = 40
-/** Counts have room for two digits, so that scaling moves no chip. */
-export const COUNT_WIDTH = 52
-/** A workload's card: the room for its sockets, and for the wanted number, its buttons and padding. */
-export const SOCKETS_WIDTH = 124
-const CARD_SPACING = 118
-/** An autoscaler's widths are fixed, because its text counts down. */
-const AUTOSCALER = { label: 'HPA', width: 370, briefWidth: 122 }
-/** The room for a Deployment's ReplicaSets or a CronJob's Jobs, which come and go. */
-const OWNED_WIDTH = 220
-
-/** Both counts get the room of the larger one, so that `99 of 100` is as wide as `100 of 100`. */
-function countsWidth({ done, desired }: Progress): number {
-  const count = Math.max(done, desired)
-  return count < 100 ? COUNT_WIDTH : estimateWidth(`${count} of ${count}`)
-}
-
-function chipOutline(chip: Chip, isRoot = false): ChipOutline {
-  const { kind, shortName, briefText, note, progress } = chip
-  const id = subjectId(chip.subject)
-  if (chip.autoscalerKey) return { id, ...AUTOSCALER }
-  const text = progress ? countsWidth(progress) + estimateWidth(note) : estimateWidth(briefText)
-  const name = Math.min(NAME_WIDTH_MAX, estimateWidth(shortName))
-  const withoutKind = CHIP_SPACING + name + Math.min(TEXT_WIDTH_MAX, text)
-  if (isRoot && chip.replicas) {
-    const title = Math.max(estimateWidth(kind + note), (name * 14) / DEFAULT_TEXT_SIZE)
-    const width = Math.ceil(title) + SOCKETS_WIDTH + CARD_SPACING
-    return { id, label: shortName, width, briefWidth: withoutKind, isCard: true }
-  }
-  const width = withoutKind + estimateWidth(`${kind} `)
-  return { id, label: shortName || kind, width, briefWidth: rankOf(chip) > 1 ? withoutKind : width }
 }
 
 /** The App view draws these kinds beside their workloads. */
@@ -290,16 +250,17 @@ function rankOf({ kind, progress }: Chip): number {
   return progress ? WORKLOAD_RANK : 1
 }
 
+/** The name's type is this much larger than that of the kind. */
+const NAME_SCALE = 1.15
+
 /** Reduces a chain to what the stage layout needs, which changes far less often than its counts. */
 export function outlineOf({ autoscaler, root, owned }: Chain): ChainOutline {
-  const outlines = owned.map((chip) => chipOutline(chip))
-  const widest = Math.max(0, ...outlines.map(({ width }) => width + SIBLING_GAP))
-  const hasFixedRoom = root.kind === 'Deployment' || root.kind === 'CronJob'
+  const { kind, shortName, replicas } = root
   return {
-    autoscaler: autoscaler && chipOutline(autoscaler),
-    root: chipOutline(root, true),
-    owned: outlines,
-    ownedWidth: hasFixedRoom ? OWNED_WIDTH : widest * owned.length,
+    id: subjectId(root.subject),
+    label: shortName,
+    textWidth: Math.ceil(Math.max(estimateWidth(kind), estimateWidth(shortName) * NAME_SCALE)),
+    hasBody: !!replicas || kind === 'CronJob' || owned.length > 0,
     rank: Math.max(rankOf(root), ...owned.map(rankOf)),
     isActive: autoscaler !== undefined || ['blue', 'amber', 'red'].includes(root.tone ?? ''),
   }

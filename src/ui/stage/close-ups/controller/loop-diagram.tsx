@@ -5,7 +5,8 @@ import { capitalize } from '../../../base/words'
 import type { ComparedState } from '../../../kinds/cluster/reconcilers'
 import { viewsOf } from '../../../kinds/cluster/views'
 import { podView } from '../../../kinds/pod/state'
-import { PodIcon, podToneClass } from '../../../marks/pod-icon'
+import { cubeOf, podToneClass } from '../../../marks/looks'
+import { Cube } from '../../../marks/pod-cube'
 import { useSession } from '../../../session/owners/contexts'
 import { useValue } from '../../../session/sources/hooks'
 import { Box, Status } from '../parts'
@@ -105,7 +106,7 @@ function Pods({ pods = [], missingPods = 0 }: ComparedState) {
             className={podToneClass(view.state)}
             title={`${pod.metadata.name}: ${view.word}`}
           >
-            <PodIcon view={view} />
+            <Cube look={cubeOf(view)} size={16} />
           </i>
         )
       })}

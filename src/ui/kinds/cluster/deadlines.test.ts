@@ -1,7 +1,3 @@
-// @vitest-environment jsdom
-// The page's countdowns on the state of a running simulation: each ends when its event happens.
-import { flushSync } from 'react-dom'
-import { createRoot } from 'react-dom/client'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { findCondition } from '../../../api/machinery/conditions'
 import { noExecuteTaints } from '../../../api/machinery/toleration'
@@ -12,10 +8,7 @@ import { millis, minutes, seconds } from '../../../sim/time'
 import { nodeIsReady } from '../../../testing/scenario/queries'
 import { type Scenario, scenario } from '../../../testing/scenario/scenario'
 import { workstationAt } from '../../../testing/workstation/workstation'
-import { MachineTimer } from '../../marks/machine-badges'
-import { PageProvider } from '../../session/owners/page-provider'
 import { sessionFixture } from '../../session/owners/session-fixture'
-import type { MachineView } from '../machine/state'
 import { timersOf } from './timers'
 
 const manager = 'kube-controller-manager'
@@ -52,16 +45,6 @@ const timer = (text: string) =>
   timersOf(openSession())
     .get()
     .find(({ description }) => description.includes(text))
-
-function badgeText(id: string): string | null {
-  const element = document.createElement('div')
-  const root = createRoot(element)
-  const badge = <MachineTimer id={id} view={{ physical: 'off' } as MachineView} />
-  flushSync(() => root.render(<PageProvider page={openSession().page}>{badge}</PageProvider>))
-  const text = element.textContent
-  root.unmount()
-  return text
-}
 
 function expectAt(time: number | undefined, hasHappened: () => boolean): void {
   expect(time).toBeGreaterThan(c.now)
@@ -103,11 +86,11 @@ spec:
     c.machine('worker-1').powerOff()
     const end = timer('worker-1 becomes NotReady')!.endMicros
     expect(inspection).toMatchObject({ heartbeatDeadline: { at: end } })
-    expect(badgeText('worker-1')).toMatch(/^NotReadyin 3:\d\d$/)
+
     c.advance(end - c.now - millis(900))
-    expect(badgeText('worker-1')).toBe('NotReadyin 1 s')
+
     expectCountdown('worker-1 becomes NotReady', () => !nodeIsReady(c, 'worker-1'))
-    expect(badgeText('worker-1')).toBe('')
+    expect(timer('worker-1 becomes NotReady')).toBeUndefined()
   })
 
   it('withdraws the deadlines of an isolated leader, and shows those of its successor', () => {

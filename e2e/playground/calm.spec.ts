@@ -1,0 +1,60 @@
+// The stage's text keeps the rules K1 to K5 of src/ui/stage/SPEC.md, also when things go wrong.
+import { expect, test } from '@playwright/test'
+import { axeViolations } from '../support/axe'
+import { clutterOn } from '../support/clutter'
+import { Playground } from '../support/page'
+
+const WINDOWS = [
+  { width: 1366, height: 657 },
+  { width: 700, height: 657 },
+  { width: 390, height: 844 },
+]
+
+test('no text on the stage collides, is cut or is tiny', async ({ page }) => {
+  const playground = new Playground(page)
+  const expectCalm = async () => {
+    for (const size of WINDOWS) {
+      await page.setViewportSize(size)
+      await expect(playground.machine('worker-3')).toBeInViewport()
+      await expect.poll(() => clutterOn(page), { message: `at ${size.width} px` }).toEqual([])
+    }
+    await page.setViewportSize(WINDOWS[0]!)
+  }
+  await playground.open('/', { spec: {}, hasEditor: false })
+  await playground.deploy(4)
+  await page.getByTestId('visitors-toggle').click()
+
+  await test.step('a stuck rollout, a taint and a dead worker', async () => {
+    await playground.run('kubectl set image deployment/web *=nginx:1.288')
+    await playground.run('kubectl taint node worker-3 team=payments:NoSchedule')
+    await playground.command({ type: 'powerOff', machine: 'worker-2' })
+    await playground.advance('70s')
+    await expect(playground.machine('worker-2')).toContainText('NotReady')
+    await expectCalm()
+    expect(await axeViolations(page, '[data-testid="graph"]')).toEqual([])
+  })
+
+  await test.step('rows in two namespaces, without a quorum', async () => {
+    await playground.run('kubectl create namespace staging')
+    await playground.run('kubectl -n staging create quota small --hard=pods=1')
+    await playground.run(
+      'kubectl -n staging create deployment recommendations --image=nginx --replicas=2',
+    )
+    await playground.advance('20s')
+    for (const machine of ['master-1', 'master-3'])
+      await playground.command({ type: 'powerOff', machine })
+    await playground.advance('10s')
+    await expect(page.getByTestId('graph')).toContainText('No quorum')
+    await expectCalm()
+    expect(await axeViolations(page, '[data-testid="graph"]')).toEqual([])
+  })
+
+  await test.step('each rule notices its fault', async () => {
+    await page.addStyleTag({
+      content: `.machine-name { font-size: 10px !important } .pod-words { translate: 120px }
+        .workload-title { translate: -27px } .component { margin-right: -40px }`,
+    })
+    const rules = (await clutterOn(page)).map((line) => line.slice(0, 2))
+    expect(new Set(rules)).toEqual(new Set(['K1', 'K2', 'K3', 'K4', 'K5']))
+  })
+})
