@@ -166,7 +166,7 @@ test.describe('axe finds no violations in the light and dark themes', () => {
     })
 
     await test.step('with stacked pods, an Undo button and a drain', async () => {
-      await playground.deploy(60)
+      await playground.deploy(80)
       const stack = page.locator('[data-testid="stack"]').first()
       await auditor.audit('a stack', () => stack.press('Enter'), '[data-testid="stack-list"]')
       const timeline = '[data-testid="bottom-bar"]'

@@ -28,7 +28,7 @@ test('by touch: menus, tooltips, the timeline and tabs need no mouse', async ({ 
   await playground.deploy(2)
   // A touch goes to a point, so the parts that load late must have taken their places.
   await expect(page.getByTestId('editor')).toHaveAttribute('data-state', 'ready')
-  await expect(page.getByRole('button', { name: /What if/ })).toBeVisible()
+  await expect(page.getByTestId('visitors')).toBeVisible()
   await expect(page.getByTestId('result')).toHaveAttribute('data-outcome', 'running')
 
   await hold(playground.machine('worker-1').locator('.machine-name'), item('Power off'))

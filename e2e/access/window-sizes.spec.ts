@@ -127,13 +127,17 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
     await page.getByTestId('leave-presenter').click()
   })
 
-  await test.step("a machine's zone is visible despite its long name", async () => {
+  await test.step("a machine's zone is visible despite its long name, once a pod depends on it", async () => {
     await page.setViewportSize({ width: 1280, height: 720 })
     await choose(page, 'cluster-chip', 'new-cluster')
     await page.getByRole('button', { name: 'More presets' }).click()
     await page.locator('[data-preset="gke"]').click()
     await page.getByRole('button', { name: 'Start cluster' }).click()
     await playground.expectNodesReady(3)
+    await playground.run(
+      `kubectl run near --image=nginx --overrides='{"spec":{"nodeSelector":{"topology.kubernetes.io/zone":"a"}}}'`,
+    )
+    await playground.advance('2s')
     const zone = page.locator('[data-name^="gke-"]').getByText('zone europe').first()
     await expect(zone).toBeInViewport({ ratio: 1 })
   })

@@ -80,7 +80,7 @@ test.describe('on a phone', () => {
     expect((await sheet.boundingBox())?.height).toBe(844 / 2)
     expect(await axeViolations(page, '[data-testid="lesson-sheet"]')).toEqual([])
 
-    await expect(page.getByTestId('visitors')).toContainText(/\d+ failed/)
+    await expect(page.getByTestId('visitors')).toContainText('All fail')
     await handle.press('Enter')
     await expect(handle).toContainText('Goal 1 of')
     await choose(page, 'page-menu-toggle', 'events')

@@ -186,6 +186,7 @@ test("the README's steps work in their order, on a first visit", async ({ page, 
   })
 
   await test.step('ask What if?', async () => {
+    await page.getByTestId('visitors-open').click()
     await button('What if?').click()
     await expect(page.getByTestId('experiment').first()).toBeVisible()
     await page.keyboard.press('Escape')

@@ -204,6 +204,7 @@ test('What if?, in light', async ({ browser }) => {
   const page = await browser.newPage({ viewport })
   await page.goto('/#lesson=make-it-survive')
   await page.getByTestId('lesson-run').waitFor()
+  await page.getByTestId('visitors-open').click()
   await page.getByRole('button', { name: 'What if?' }).click()
   await page.locator('[data-testid="what-if"][data-phase="done"]').waitFor()
   await saveScreenshot(page, 'what-if-light')

@@ -51,8 +51,8 @@ test('no text on the stage collides, is cut or is tiny', async ({ page }) => {
 
   await test.step('each rule notices its fault', async () => {
     await page.addStyleTag({
-      content: `.machine-name { font-size: 10px !important } .pod-words { translate: 120px }
-        .workload-title { translate: -27px } .component { margin-right: -40px }`,
+      content: `.machine-name { margin-right: -30px } .machine-status { font-size: 6px }
+        .pod-words { translate: 120px } .workload-title { translate: -27px }`,
     })
     const rules = (await clutterOn(page)).map((line) => line.slice(0, 2))
     expect(new Set(rules)).toEqual(new Set(['K1', 'K2', 'K3', 'K4', 'K5']))

@@ -158,7 +158,7 @@ async function checkMachineNames(playground: Playground): Promise<void> {
         })
         .map((name) => name.textContent),
     )
-  await expect(page.locator('.machine-name')).toHaveCount(7)
+  await expect(page.locator('.machine-name')).toHaveCount(6)
   await expect.poll(unreadable).toEqual([])
 }
 

@@ -37,6 +37,7 @@ test('offline, a report is watched, and its fix is applied and compared', async 
   const untilDone = () => expect(report).toHaveAttribute('data-phase', 'done')
   const button = (name: string | RegExp) => page.getByRole('button', { name })
 
+  await page.getByTestId('visitors-open').click()
   await expect(button('What if?')).toBeVisible()
   expect(scripts.filter((url) => /what-if|trial-/.test(url))).toEqual([])
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null)

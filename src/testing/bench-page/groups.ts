@@ -122,6 +122,7 @@ async function rest({ browser, origin }: BenchContext): Promise<Measurement[]> {
   await page.goto(origin)
   await page.waitForSelector('[data-testid="editor"][data-state="ready"]')
   const results = [await measure('demo-at-rest')]
+  await page.getByTestId('visitors-open').click()
   await page.getByTestId('visitors-toggle').click()
   results.push(await measure('demo-without-visitors'))
   await page.close()

@@ -204,6 +204,7 @@ function openViews(session: Session, showSystem: boolean): StageViews {
   const [hasRequests, hasLoad] = [ownRequests(session), workerLoad(session, machines)]
   const hasMeters = derive([hasRequests, hasLoad], () => hasRequests.get() || hasLoad.get())
   const hasWorkerFaults = workerFaults(session)
+  const showsZones = zonesMatter(session)
   const hasLabels = derive([cluster.nodes], () =>
     cluster.nodes.all().some((node) => nodeMarks(node)[0]),
   )
@@ -216,6 +217,7 @@ function openViews(session: Session, showSystem: boolean): StageViews {
     outlines,
     hasMeters,
     hasLabels,
+    showsZones,
     hasWorkerFaults,
   ]
   const needs = derive<LayoutNeeds>(sources, () => ({
@@ -223,7 +225,7 @@ function openViews(session: Session, showSystem: boolean): StageViews {
     chains: outlines.get(),
     hasWaitingReason: podIndex.get().locations.get(WAITING)?.pods.some(hasReason) ?? false,
     hasWorkerNotes: hasWorkerFaults.get(),
-    hasWorkerFoot: hasMeters.get() || hasLabels.get(),
+    hasWorkerFoot: hasMeters.get() || hasLabels.get() || showsZones.get(),
     isCrowded: isCrowded(workers.get().size, podIndex.get().count),
     ...diskNeeds.get(),
     isSplit: lab.get()?.split !== undefined,
@@ -231,7 +233,7 @@ function openViews(session: Session, showSystem: boolean): StageViews {
   const views = { model, podIndex, needs, chains, disks, workers, hasMeters, waiting }
   return {
     ...views,
-    showsZones: zonesMatter(session),
+    showsZones,
     frames: stageFramesOf(session, showSystem),
     headingRects: (namespace, frame) => headingRects(cluster, namespace, frame),
     cellAllocator: new CellAllocator(),

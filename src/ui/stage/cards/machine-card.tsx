@@ -38,8 +38,9 @@ export const MachineCard = memo(function MachineCard(props: Props) {
 const HEAD_SPACING = { wide: 44, narrow: 34 }
 const STATUS_SPACING = 24
 const WORD_GAP = 6
-/** A narrower card has a smaller name. */
+/** A narrower card has less padding, and a still narrower one a smaller name. */
 const NARROW_CARD = 170
+const SMALL_NAME_CARD = 130
 /** A master of this width has its status beside its name, so that all its components stay visible. */
 const STATUS_BESIDE_WIDTH = 230
 const STATE_FONT = { size: 12, weight: 600 }
@@ -62,7 +63,7 @@ function Content({ facts, isAmongWorkers, detail = 1 }: Props & { readonly facts
   const hasRows = !isOneLine && (rows.length > 0 || layout.workerComponentRows > 0)
 
   const isNarrow = width < NARROW_CARD
-  const nameFont = { size: isNarrow ? 13 : 14, weight: 620 }
+  const nameFont = { size: width < SMALL_NAME_CARD ? 13 : 14, weight: 620 }
   const headRoom = width - HEAD_SPACING[isNarrow ? 'narrow' : 'wide']
   const name = shorten(view.label, headRoom, nameFont)
   const beside = headRoom - pixelWidth(name, nameFont) - WORD_GAP

@@ -22,10 +22,9 @@ interface Props {
 
 /** The notes after a machine's state. The card leaves out those that don't fit. */
 export function MachineNotes({ facts, detail }: Props & { readonly detail: number }) {
-  const { id, role, zone, runsWorkloads } = facts.machine
-  const { layout, views } = useStageContext()
-  const tier = tierOf(layout, id)
-  const showsZones = useValue(views.showsZones) || !!tier?.traitLines
+  const { id, role, runsWorkloads } = facts.machine
+  const tier = tierOf(useStageContext().layout, id)
+
   const isAmongWorkers = role === 'worker' || runsWorkloads
   return (
     <>
@@ -35,9 +34,6 @@ export function MachineNotes({ facts, detail }: Props & { readonly detail: numbe
       )}
       {isAmongWorkers && tier?.hasPods && <OtherPods id={id} />}
       {isAmongWorkers && detail > 1 && <Resources facts={facts} detail={detail} />}
-      {isAmongWorkers && showsZones && zone && detail <= 1 && !layout.lanes[0] && (
-        <span className="machine-note ml-auto">zone {zone}</span>
-      )}
     </>
   )
 }
@@ -65,15 +61,18 @@ function EtcdTerm({ id }: { readonly id: string }) {
   )
 }
 
-/** A worker's labels and the bar of its requests. */
+/** A worker's zone, its labels and the bar of its requests. */
 export function WorkerFoot({ facts }: Props) {
   const { layout, views } = useStageContext()
   const { machine, node, view } = facts
   const hasMeters = useValue(views.hasMeters)
+  const showsZone =
+    useValue(views.showsZones) && !layout.lanes[0] && !tierOf(layout, machine.id)?.traitLines
   const isOn = isFaultless(view) && (view.physical === 'on' || view.ready === 'True')
   const labels = tierOf(layout, machine.id)?.traitLines ? [] : nodeMarks(node)
   return (
     <div className="fitting">
+      {showsZone && machine.zone && <span>zone {machine.zone} </span>}
       {labels.map(({ text, title }) => (
         <b key={title} className="node-mark" title={title} data-testid="node-mark">
           {text}

@@ -111,7 +111,9 @@ function workerBottom(input: FocusInput, density: Density) {
   const { padding, disk, diskCable } = SPACING[density]
   const { hasPods, traitLines } = input.worker
   // The status stands in the foot, because the components are what the focus is about.
-  const footLines = Number(!!input.hasWorkerFoot && traitLines > 0) + Number(!!input.hasWorkerNotes)
+  const footLines = Number(
+    (!!input.hasWorkerFoot && (traitLines > 0 || hasPods)) || !!input.hasWorkerNotes,
+  )
   const hasDisks = hasPods && input.hasDisks === true
   return {
     hasDisks,

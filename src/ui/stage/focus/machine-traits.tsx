@@ -8,7 +8,7 @@ import { TRAIT_LINE } from '../layout/sizes'
 import { useStageContext } from '../stage-context'
 import { stageFocusOf } from './stage-focus'
 
-/** What sets a focused machine apart: its taints and labels, its size and its operating system. */
+/** What sets a focused machine apart: its taints and labels, its zone, its size and its operating system. */
 export function MachineTraits({ facts: { machine, node } }: { readonly facts: MachineFacts }) {
   const lines = tierOf(useStageContext().layout, machine.id)?.traitLines
   const { spec, lab } = useSession()
@@ -16,6 +16,7 @@ export function MachineTraits({ facts: { machine, node } }: { readonly facts: Ma
   const isRented = lab.get()?.provider?.instances.some((one) => one.machine === machine.id)
   const traits = [
     spec.provider === 'cloud' && node && (isRented ? 'cloud VM' : 'own server'),
+    machine.zone && `zone ${machine.zone}`,
     `${machine.cpu} cpu`,
     machine.memory,
     capitalize(node?.metadata.labels?.['kubernetes.io/os'] ?? ''),

@@ -26,7 +26,9 @@ export function StackLabel({ cell, counts, isOwnerKnown }: Props) {
   const mixed = [formatStateCounts(counts), formatStateCounts(counts.slice(0, 1))]
   const isPlain = counts.length === 1 && worst.view.state === 'ready'
   const isAlike = counts.length === 1 && (isPlain ? !!revision : !counts[0]!.reported)
-  const status = isAlike ? statusOf(worst) : { texts: mixed, tone, isImplied: isPlain && isImplied }
+  const status = isAlike
+    ? statusOf(worst)
+    : { texts: mixed, tone, isImplied: isPlain && isImplied && !squares }
   const width = rect.width / scale
   const label = (
     <CellLabel

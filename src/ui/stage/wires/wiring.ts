@@ -17,7 +17,6 @@ import type { Cells } from '../pods/cell-allocator'
 import { requestCounts, tracedLegs } from '../requests/flow-context'
 import { isProxyNamespace } from '../rows/row'
 import { rowWire } from '../rows/row-wire'
-import { isLargeAppOf } from '../rows/use-rows'
 import { cellsOf, type StageContextValue } from '../stage-context'
 import { serviceRowSubject } from '../stage-model'
 import type { StageEdge } from '../surface/surface-geometry'
@@ -138,15 +137,14 @@ export function wiringOf(session: Session, stage: StageContextValue) {
   return sources
 }
 
+const CALLING_WORKLOADS_MAX = 3
+
 /** A large app's calls belong to App. Machines draws those of the selected workload, and of a connection test. */
 function shownCallers(session: Session, { views, layout }: StageContextValue) {
-  const [isLarge, ui, traced] = [
-    isLargeAppOf(session),
-    uiStore(session.page.run),
-    tracedLegs(session),
-  ]
-  return derive([isLarge, ui, traced, views.podIndex], () => {
-    if (!isLarge.get() || layout.tiers) return undefined
+  const [ui, traced] = [uiStore(session.page.run), tracedLegs(session)]
+  return derive([views.chains, ui, traced, views.podIndex], () => {
+    const workloads = views.chains.get().filter(({ root }) => root.replicas)
+    if (workloads.length <= CALLING_WORKLOADS_MAX || layout.tiers) return undefined
     const { selection } = ui.getState()
     const chain = views.chains.get().find(({ root }) => sameSubject(selection, root.subject))
     const owner =
