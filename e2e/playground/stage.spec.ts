@@ -136,7 +136,7 @@ async function checkStalePods(playground: Playground): Promise<void> {
   await expect(playground.machine('master-3')).toHaveAttribute('data-power', 'off')
   await playground.advance('30s')
   await expect(page.getByTestId('graph')).toHaveAttribute('data-stale', 'true')
-  await expect(playground.machine('lb-1')).toContainText('0 of 3 healthy')
+  await expect(playground.machine('lb-1')).toContainText('none healthy')
   await expect(page.getByRole('button', { name: 'Power on master-2' })).toBeVisible()
   await expect(page.getByTestId('deployment').first()).toHaveCSS('outline-style', 'dotted')
   expect(await look()).toEqual(before)

@@ -2,5 +2,6 @@ import type { BalancerTargetState } from '../../../lab/state'
 
 /** Formats the results of a load balancer's health checks, such as `2 of 3 healthy`. */
 export function healthText(targets: readonly BalancerTargetState[]): string {
-  return `${targets.filter(({ isHealthy }) => isHealthy).length} of ${targets.length} healthy`
+  const { length } = targets.filter(({ isHealthy }) => isHealthy)
+  return length === 0 ? 'none healthy' : `${length} of ${targets.length} healthy`
 }

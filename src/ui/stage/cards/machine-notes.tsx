@@ -8,12 +8,14 @@ import { nodeMarks } from '../../kinds/machine/node-marks'
 import { isFaultless } from '../../kinds/machine/state'
 import type { MachineFacts } from '../../marks/machine-hooks'
 import { useEtcd } from '../../marks/machine-hooks'
+import { useSession } from '../../session/owners/contexts'
 import { useLab, useValue } from '../../session/sources/hooks'
 import { xrayStore } from '../../session/view/xray-state'
 import { OtherPods } from '../focus/machine-traits'
 import { tierOf } from '../layout/component-slots'
 import { DEFAULT_TEXT_SIZE } from '../layout/sizes'
 import { useCapacity, WorkerMeters } from '../load/worker-meters'
+import { planeLabelsOf } from '../planes/plane-labels'
 import { useStageContext } from '../stage-context'
 
 interface Props {
@@ -38,12 +40,13 @@ export function MachineNotes({ facts, detail }: Props & { readonly detail: numbe
   )
 }
 
-/** An etcd member's term until all members follow one leader, and in X-ray also its revision. */
+/** An etcd member's term while a leader can be elected, and in X-ray also its revision. */
 function EtcdTerm({ id }: { readonly id: string }) {
   const isXrayOn = xrayStore.use((state) => state.on)
   const isSteady = useLab((state) => isEtcdSteady(state), [])
+  const isElecting = !useValue(planeLabelsOf(useSession())).control.isDown && !isSteady
   const etcd = useEtcd(id)
-  if (!etcd || etcd.role === 'down' || (isSteady && !isXrayOn)) return null
+  if (!etcd || etcd.role === 'down' || !(isElecting || isXrayOn)) return null
   return (
     <>
       <span className="machine-note" title="Each election of an etcd leader starts a new term">

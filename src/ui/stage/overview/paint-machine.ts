@@ -19,7 +19,7 @@ const BORDER_DASHES: { readonly [physical: string]: readonly number[] } = {
 const ICONS = {
   crown: 'M-1,.7 V-.6 L-.45,0 L0,-.9 L.45,0 L1,-.6 V.7 Z',
   ring: 'M.8,0 A.8,.8 0 0 1 -.8,0 A.8,.8 0 0 1 .8,0',
-  check: 'M-.8,0 L-.2,.6 L.8,-.6',
+
   warning: 'M0,-.8 V.2 M0,.6 V.8',
   cross: 'M-.6,-.6 L.6,.6 M.6,-.6 L-.6,.6',
 }
@@ -36,7 +36,7 @@ export function paintMachine(target: PaintTarget, scene: OverviewScene, id: stri
   const { physical } = summary.view
   const isMaster = scene.model.masters.includes(id)
   paintBox(target, at, {
-    radius: Math.min(12, 12 * view.zoom * layout.magnification),
+    radius: Math.min(12, at.height / 5),
     fill: physical === 'off' ? palette.dead : palette.surface,
     stroke: borderOf(summary, palette),
     lineWidth: physical === 'on' || physical === 'unknown' ? 1 : 1.5,
@@ -105,9 +105,9 @@ function troubleColor({ view }: MachineSummary, palette: Palette): string {
 }
 
 /**
- * Paints a machine's status icon: a crown for the etcd leader, a check if Ready, a cross if not, a
- * dashed ring while joining, a solid ring if off, and an exclamation mark if the API and the
- * machine disagree or a component isn't ready.
+ * Paints a machine's status icon: a crown for the etcd leader, a cross if it isn't Ready, a dashed
+ * ring while joining, a solid ring if off, and an exclamation mark if the API and the machine
+ * disagree or a component isn't ready. Any other machine is healthy, and gets no icon.
  */
 function paintMachineIcon(
   { ctx, palette }: PaintTarget,
@@ -116,9 +116,10 @@ function paintMachineIcon(
 ): void {
   const { view, leads, components } = summary
   const hasWarning = view.disagreement || components.some(({ state }) => state !== 'running')
-  const [isOff, isHealthy] = [view.physical === 'off', isNodeHealthy(summary)]
-  const status = hasWarning ? 'warning' : isHealthy ? 'check' : 'cross'
-  const icon = leads ? 'crown' : isOff || view.isJoining ? 'ring' : status
+  const isOff = view.physical === 'off'
+  const hasRing = isOff || view.isJoining
+  if (!leads && !hasRing && !hasWarning && isNodeHealthy(summary)) return
+  const icon = leads ? 'crown' : hasRing ? 'ring' : hasWarning ? 'warning' : 'cross'
   const path = new Path2D()
   path.addPath(new Path2D(ICONS[icon]), { a: radius, d: radius, e: x, f: y })
   if (leads) {
@@ -126,8 +127,7 @@ function paintMachineIcon(
     ctx.fill(path)
     return
   }
-  const isCalm = !hasWarning && (isOff || isHealthy)
-  ctx.strokeStyle = isCalm ? palette[isOff ? 'grey' : 'green'] : troubleColor(summary, palette)
+  ctx.strokeStyle = troubleColor(summary, palette)
   ctx.lineWidth = Math.max(1.2, radius * 0.28)
   ctx.setLineDash(view.isJoining ? [radius * 0.5, radius * 0.35] : [])
   ctx.stroke(path)

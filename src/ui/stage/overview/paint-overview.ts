@@ -107,7 +107,7 @@ function paintLanes(target: PaintTarget, { layout }: OverviewScene): void {
   for (const { zone, rect } of layout.lanes) {
     const at = toScreen(view, rect)
     if (!isVisible(view, at)) continue
-    paintBox(target, at, { radius: 12 * view.zoom, stroke: palette.line })
+
     const height = LANE_HEAD * layout.magnification * view.zoom
     // Two extra pixels keep the name large enough to be painted when 50 Nodes fill a small stage.
     const bounds = { x: at.x + 6, y: at.y, width: at.width - 12, height: height + 2 }
@@ -252,8 +252,9 @@ function paintWaiting(target: PaintTarget, scene: OverviewScene): void {
   const line = toScreen(view, { ...waiting, height: WAITING_LABEL_HEIGHT * magnification })
   const isCounted = scene.cells.locations.get(WAITING)?.stacked
   const style = { color: count > 0 ? palette.amber : palette.muted, shrinks: true }
-  if (isCounted || count === 0)
-    paintText(target, count > 0 ? `${count} Pending` : scene.emptyText, line, style)
+  // The left column has room only for the first words, such as "No pods yet".
+  if (count === 0) paintText(target, scene.emptyText.replace(/[.,] .*/, ''), inset(line, 4), style)
+  else if (isCounted) paintText(target, `${count} Pending`, inset(line, 4), style)
 }
 
 function paintServices(target: PaintTarget, scene: OverviewScene): void {

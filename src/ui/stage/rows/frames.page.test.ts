@@ -25,7 +25,7 @@ it("frames the user's namespaces, also empty ones, in place of their chips", asy
   expect(page.all('more-deployments')).toEqual([])
   setExercise(page.owner, 0)
   await page.wait()
-  expect(page.text('quota')).toBe('Quota pods 1 of 1')
+  expect(page.text('quota')).toBe('Quota: pods 1 of 1')
   setExercise(page.owner, undefined)
 
   await run('kubectl delete namespace dev prod')
