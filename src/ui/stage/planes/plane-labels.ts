@@ -41,7 +41,9 @@ export const planeLabelsOf = perSession(({ page, lab, api }) =>
             note: `etcd: ${quorum.alive} of ${quorum.members}, needs ${quorum.needed}`,
             isDown: true,
           }
-    if (!control.isDown) return { control }
+    // Beside failing visits, a note that all traffic flows would seem to be false.
+    const isFailing = state?.traffic?.some(({ ended }) => ended.failed > 0)
+    if (!control.isDown || (isFailing && !isOutdated)) return { control }
     const trafficNote = isOutdated
       ? ({ text: 'Traffic follows outdated rules', tone: 'amber' } as const)
       : ({ text: `Traffic doesn't need the ${bypassed}`, tone: 'green' } as const)
