@@ -1,5 +1,5 @@
 // The type checker limits the language's built-ins, and the build lowers its syntax. This test covers the
-// Web APIs, by MDN's compatibility data.
+// Web APIs and the layout's CSS, by MDN's compatibility data.
 import fs from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
@@ -9,7 +9,7 @@ import { oldestBrowsers } from './oldest-browsers'
 
 const root = path.resolve(import.meta.dirname, '../../..')
 const read = (file: string) => fs.readFileSync(path.join(root, file), 'utf8')
-const { api }: CompatData = createRequire(import.meta.url)('@mdn/browser-compat-data')
+const { api, css }: CompatData = createRequire(import.meta.url)('@mdn/browser-compat-data')
 
 /** The uses that have a fallback, as `NAME FILE`. */
 const exceptions = [
@@ -77,6 +77,19 @@ it('the page calls no Web API that one of the oldest supported browsers lacks', 
     .filter((file) => /(?<!\.test)\.tsx?$/.test(file))
     .flatMap((file) => find(read(file)).map((name) => `${name} ${file}`))
   expect(uses.sort()).toEqual(exceptions.toSorted())
+})
+
+it('the style sheets lay nothing out with a keyword that one of the oldest browsers lacks', () => {
+  const layout = /\b(display|position|grid-template-(?:columns|rows)|overflow): ([a-z-]+);/g
+  const keywords = fs
+    .globSync('src/ui/**/*.css', { cwd: root })
+    .flatMap((file) => [...read(file).matchAll(layout)])
+  const tooNew = keywords.filter(([, property, keyword]) => {
+    const feature = css.properties![property!]![keyword!]
+    return feature && !isSupported(feature)
+  })
+  expect(keywords.map(([text]) => text)).toContain('grid-template-columns: subgrid;')
+  expect(tooNew.map(([text]) => text)).toEqual([])
 })
 
 it.each(['README.md', 'src/tools/plugins/page-guard.js'])(

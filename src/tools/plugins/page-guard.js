@@ -44,13 +44,13 @@
     showOnly(text)
   }
 
-  // Chrome 111, Firefox 128 and Safari 16.4 are the first versions that have both.
+  // Chrome 117, Firefox 128 and Safari 16.4 are the first versions that have both.
   const isSupported =
-    window.CSS && CSS.supports('color', 'color-mix(in oklab, red, red)') && CSS.registerProperty
+    window.CSS && CSS.supports('grid-template-columns', 'subgrid') && CSS.registerProperty
 
   if (!isSupported) {
     stopWith(
-      'This browser is too old for Kubarium. Use Chrome or Edge 111, Firefox 128, Safari 16.4, or later.',
+      'This browser is too old for Kubarium. Use Chrome or Edge 117, Firefox 128, Safari 16.4, or later.',
     )
   } else if (location.protocol === 'file:') {
     stopWith("Kubarium can't run from a file. Serve this folder with a web server.")

@@ -1,12 +1,4 @@
-import {
-  BookOpen,
-  ChevronDown,
-  GraduationCap,
-  Menu,
-  Presentation,
-  Search,
-  Share2,
-} from 'lucide-react'
+import { BookOpen, ChevronDown, Menu, Presentation, Search, Share2 } from 'lucide-react'
 import { describeSize } from '../../lab/spec/listed-nodes'
 import { Button } from '../base/controls/button'
 import { MenuButton } from '../base/controls/menu-button'
@@ -26,7 +18,9 @@ import { clusterMenu, mainMenu, shareMenu } from './menus'
 import { ManifestButton } from './panel-buttons'
 import { useOpenPanels } from './panels'
 
+/** In a narrow window, an icon replaces a button's label. */
 const LABEL = 'max-[819px]:sr-only'
+const NARROW_ICON = 'min-[819px]:hidden'
 
 /**
  * The top bar. Manifest is there while the editor is closed, and always in a small window, where it
@@ -51,7 +45,6 @@ export function TopBar() {
         <>
           <Button
             variant="quiet"
-            icon={GraduationCap}
             onClick={() => openDialog(leaveExample(page), 'learn')}
             data-testid="learn"
           >
@@ -59,17 +52,17 @@ export function TopBar() {
           </Button>
           <Button
             variant="quiet"
-            icon={BookOpen}
             onClick={() => openDialog(page, 'examples')}
             data-testid="examples"
           >
+            <BookOpen size={14} aria-hidden className={NARROW_ICON} />{' '}
             <span className={LABEL}>Examples</span>
           </Button>
         </>
       )}
       <button
         type="button"
-        className="field mx-1 flex w-52 items-center gap-1.5 text-[13px] text-muted max-[1099px]:w-auto max-[479px]:hidden"
+        className="btn mx-1 w-52 justify-start text-muted max-[1099px]:w-auto max-[479px]:hidden"
         aria-keyshortcuts="Control+K Meta+K"
         onClick={paletteStore(page).getState().toggle}
         data-testid="ask"
@@ -86,16 +79,17 @@ export function TopBar() {
         className="btn btn-quiet"
         testId="share-menu"
       >
-        <Share2 size={14} aria-hidden /> <span className={LABEL}>Share</span>
+        <Share2 size={14} aria-hidden className={NARROW_ICON} />{' '}
+        <span className={LABEL}>Share</span>
       </MenuButton>
       <Tip text="Presenter mode: large type for a projector" keys="p">
         <Button
           variant="quiet"
-          icon={Presentation}
           className="max-[719px]:hidden"
           data-testid="presenter-toggle"
           onClick={presenterStore(page).getState().toggle}
         >
+          <Presentation size={14} aria-hidden className={NARROW_ICON} />{' '}
           <span className={LABEL}>Present</span>
         </Button>
       </Tip>

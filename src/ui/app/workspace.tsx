@@ -109,7 +109,10 @@ export function Workspace({ isAside = false }: { readonly isAside?: boolean }) {
         />
       )}
       {/* The browser comes first, because only Shift+Tab leaves a shell. */}
-      <div {...cell(places.browser)}>
+      <div
+        {...cell(places.browser)}
+        data-browser-below={(places.browser && places.browser.x === places.tabs?.x) || undefined}
+      >
         <Lazy what="The browser" fallback={null}>
           {hasBrowser && !isAside && <BrowserPanel isShown={!!places.browser} />}
         </Lazy>

@@ -41,7 +41,7 @@ export function ClockControls({ isBrief }: { readonly isBrief: boolean }) {
     >
       <ClockButtons session={session} mode={mode} isBrief={isBrief} />
       <time
-        className="shrink-0 min-[720px]:min-w-[10ch] font-mono text-[13px] font-semibold tabular-nums presenter:text-[12px]"
+        className="shrink-0 min-[720px]:min-w-[9ch] text-[13px] text-muted tabular-nums presenter:text-[12px]"
         title="Virtual time since the cluster started"
       >
         {clockText(time, showsTenths ? 1 : 0)}
@@ -76,7 +76,7 @@ const ClockButtons = memo(function ClockButtons({ session, mode, isBrief }: Butt
         label={paused ? 'Run' : 'Pause'}
         keys="Space"
         data-testid="pause"
-        className={paused ? 'border-accent bg-accent-soft text-accent' : ''}
+        className={paused ? 'bg-accent-soft text-accent' : 'btn-quiet'}
         onClick={() => {
           announce(session.page, paused ? 'Clock running.' : 'Clock paused.')
           return togglePause(session)
@@ -88,7 +88,7 @@ const ClockButtons = memo(function ClockButtons({ session, mode, isBrief }: Butt
         <MenuButton
           label={`Speed: ${speedText(current)}`}
           groups={() => [speeds(), [packetsAction(session)]]}
-          className="btn gap-0.5 pr-1.5 min-[720px]:min-w-16"
+          className="btn btn-quiet gap-0.5 pr-1.5 min-[720px]:min-w-16"
           testId="clock-menu"
         >
           {speedText(current)} <ChevronUp size={14} aria-hidden />
@@ -107,6 +107,7 @@ function NextButton({ session }: { readonly session: Session }) {
     <div className="relative flex shrink-0">
       <Tip text={isFollowing ? 'Next step in Explain' : 'Run to the next caption'} keys="Page Down">
         <Button
+          variant="quiet"
           icon={StepForward}
           className="gap-1"
           data-testid="next-step"
@@ -130,7 +131,7 @@ function StopButton({ session }: { readonly session: Session }) {
     fraction === undefined ? durationText(now - from) : `${Math.floor(fraction * 100)}%`
   return (
     <Button
-      className="absolute inset-0 w-full gap-1 overflow-hidden px-1"
+      className="absolute inset-0 w-full gap-1 overflow-hidden bg-grey-soft px-1"
       title={`${label}. Stop here`}
       aria-label={`Stop: ${label}, ${progress}`}
       data-testid="stop-run"

@@ -97,8 +97,7 @@ function StackedList({ label, actions, onClose }: ActionListProps) {
 /**
  * The classes of a menu's popover. React Aria sets its maximum height, and the menu inside scrolls.
  */
-const POPOVER_CLASS =
-  'flex max-w-[94vw] min-w-60 flex-col rounded-xl border border-line bg-raised p-1 shadow-lg outline-none'
+const POPOVER_CLASS = 'flex max-w-[94vw] min-w-60 flex-col floating p-1 outline-none'
 
 const HEADINGS: { readonly [section in ActionSection]: string } = {
   look: 'View',

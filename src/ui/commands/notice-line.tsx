@@ -58,9 +58,9 @@ export function NoticeText({ isHidden, isPlain }: NoticeProps) {
       data-tone={shown?.tone}
     >
       {shown && Icon && (
-        <p className="flex gap-1.5 font-semibold presenter:gap-2.5">
+        <p className="flex gap-1.5 font-semibold ">
           {!isPlain && (
-            <Icon aria-hidden className={`h-[1lh] w-[1em] shrink-0 ${TONES[shown.tone]}`} />
+            <Icon aria-hidden className={`-ml-[22px] h-[1lh] w-4 shrink-0 ${TONES[shown.tone]}`} />
           )}
           <span className={`min-w-0 wrap-anywhere ${shown.tone === 'bad' ? 'text-red' : ''}`}>
             {withShortPodNames(shown.text)}
@@ -82,6 +82,7 @@ export function UndoButton() {
   if (past && !session.page.isPlayer && supports(session, 'runs')) {
     return (
       <Button
+        variant="quiet"
         icon={History}
         title="Go back to before your last action (Shift + B)"
         aria-label="Go back to before it"
@@ -95,6 +96,7 @@ export function UndoButton() {
   if (!undoable) return null
   return (
     <Button
+      variant="quiet"
       icon={Undo2}
       title={`Undo: ${undoable.undoes} (Ctrl/Cmd + Z)`}
       aria-label={`Undo: ${undoable.undoes}`}

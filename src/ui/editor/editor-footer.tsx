@@ -14,9 +14,10 @@ import { useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
 import { hidesExplanations, spoilersOf } from '../session/teaching/spoilers'
 import { addMenuStore, useIsAddOffered } from '../session/work/add-menu'
+import { appliedTextStore } from '../session/work/latest-action'
 import type { EditorAction } from './requests'
 import type { Busy } from './run/use-exclusive-run'
-import { tabsStore } from './tabs/tabs'
+import { activeTab, tabsStore } from './tabs/tabs'
 import { KIND_NEEDS, type TextKind } from './text/text-kind'
 
 export const APPLY_KEYS = /Mac|iPhone|iPad/.test(navigator.platform) ? '⌘⏎' : 'Ctrl ⏎'
@@ -64,9 +65,13 @@ export function EditorFooter({
   const kind = supports(useSession(), KIND_NEEDS[textKind]) ? textKind : undefined
   const button =
     (kind === 'manifest' || kind === 'dockerfile' || kind === 'script') && BUTTONS[kind]
+  const appliedText = appliedTextStore.use()
+  const hasChanges = tabsStore.use((state) =>
+    ['', appliedText].every((text) => text !== activeTab(state).text),
+  )
   const hint = kind ? HINTS[kind] : 'Only manifests can be applied to a real cluster.'
   return (
-    <div className="shrink-0 border-t border-line">
+    <div className="shrink-0">
       {busy ? (
         <Progress busy={busy} onCancel={onCancel} />
       ) : (
@@ -83,17 +88,17 @@ export function EditorFooter({
           <span translate="no">{['~', app.path, app.app.path].filter(Boolean).join('/')}</span>
         </p>
       )}
-      <div className="flex h-12 items-center gap-1.5 px-2 translated:h-auto translated:flex-wrap translated:py-2">
+      <div className="flex h-10 items-center gap-1.5 px-2 translated:h-auto translated:flex-wrap translated:py-2">
         {button && (
           <Button
-            variant={isUntouched ? undefined : 'primary'}
+            variant={isUntouched || (kind === 'manifest' && !hasChanges) ? undefined : 'primary'}
             icon={button.icon}
-            className="h-8"
+            title={`${button.label} (${APPLY_KEYS})`}
             onClick={() => onStart('apply')}
             disabled={busy !== undefined}
             data-testid={button.testId}
           >
-            {button.label} <kbd className="narrow-hidden font-sans text-xs">{APPLY_KEYS}</kbd>
+            {button.label}
           </Button>
         )}
         {kind === 'manifest' && <ApplyMenu busy={busy !== undefined} onStart={onStart} app={app} />}
@@ -133,12 +138,7 @@ function ApplyMenu({ busy, app, onStart }: ButtonsProps & Pick<Props, 'app'>) {
   ]
   if (hasOnlyDemo) return null
   return (
-    <MenuButton
-      label="More ways to apply"
-      groups={groups}
-      className="btn h-8 px-2"
-      testId="apply-menu"
-    >
+    <MenuButton label="More ways to apply" groups={groups} className="btn px-2" testId="apply-menu">
       <ChevronDown size={14} aria-hidden />
     </MenuButton>
   )
@@ -155,7 +155,6 @@ function AddButton() {
   return (
     <Button
       icon={Plus}
-      className="h-8"
       aria-haspopup="menu"
       aria-expanded={isOpen}
       onClick={({ currentTarget }) => open(currentTarget)}
@@ -173,7 +172,6 @@ function LessonButtons({ busy, onStart, onOpen }: ButtonsProps & { onOpen(): voi
         <Button
           variant="primary"
           icon={FlaskConical}
-          className="h-8"
           onClick={() => onStart('apply')}
           disabled={busy}
           data-testid="test-lesson"
@@ -181,7 +179,7 @@ function LessonButtons({ busy, onStart, onOpen }: ButtonsProps & { onOpen(): voi
           Test lesson
         </Button>
       </Tip>
-      <Button className="h-8" onClick={onOpen} disabled={busy} data-testid="open-as-lesson">
+      <Button onClick={onOpen} disabled={busy} data-testid="open-as-lesson">
         Open as lesson
       </Button>
     </>

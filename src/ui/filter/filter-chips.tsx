@@ -56,7 +56,7 @@ export default function FilterChips() {
         <li key={id}>
           <button
             type="button"
-            className={`filter-chip ${isInvalid ? 'filter-chip-wrong' : ''}`}
+            className={`btn h-6 max-w-70 ${isInvalid ? 'tone-red' : 'tone-blue'}`}
             title={isInvalid ? "Not a valid label selector. It's ignored." : `Remove ${text}`}
             aria-label={`Remove filter ${text}`}
             data-chip={id}
@@ -68,7 +68,7 @@ export default function FilterChips() {
         </li>
       ))}
       <li>
-        <button type="button" className="filter-clear" onClick={filter.clear}>
+        <button type="button" className="btn btn-quiet h-6" onClick={filter.clear}>
           Clear
         </button>
       </li>

@@ -50,7 +50,7 @@ export default function FilterPanel({ anchor, onClose }: Props) {
       onOpenChange={(open) => {
         if (!open) onClose()
       }}
-      className="w-[min(390px,94vw)] overflow-auto rounded-xl border border-line bg-raised p-4 shadow-lg outline-none"
+      className="w-[min(390px,94vw)] overflow-auto floating p-4 outline-none"
     >
       <Dialog aria-label="Filter" className="space-y-3.5 outline-none" data-testid="filter-panel">
         <LabelField />
@@ -102,7 +102,7 @@ function LabelField() {
       <input
         id={id}
         type="text"
-        className="filter-input"
+        className="field w-full font-mono text-[13px]"
         placeholder="app=web, env in (prod, test), !canary"
         autoComplete="off"
         spellCheck={false}
@@ -167,7 +167,7 @@ function Choices<T extends string>(props: ChoicesProps<T>) {
               key={item}
               type="button"
               aria-pressed={isSelected}
-              className={`filter-choice ${isSelected && tone ? tone(item) : ''}`}
+              className={`btn ${isSelected && tone ? tone(item) : ''}`}
               data-choice={item}
               onClick={() =>
                 onChange(

@@ -63,6 +63,7 @@ export function SearchBox() {
     <div className="search-box">
       <Search size={14} aria-hidden className="pointer-events-none absolute left-2 text-muted" />
       <input
+        className="field"
         ref={input}
         type="text"
         role="combobox"
@@ -98,7 +99,7 @@ export function SearchBox() {
           id={listId}
           role="listbox"
           aria-label="Found"
-          className="search-list"
+          className="search-list floating"
           data-testid="found-list"
         >
           {found.map((result, index) => (

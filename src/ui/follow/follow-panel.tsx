@@ -101,7 +101,12 @@ function Controls({ request }: { readonly request: StoryRequest }) {
       >
         {isUnstarted ? 'Go to step 1' : 'Step forward'} <ArrowRight size={14} aria-hidden />
       </Button>
-      <Button className="follow-play" data-testid="follow-play" onClick={isPlaying ? stop : play}>
+      <Button
+        variant="quiet"
+        className="ml-auto px-1.5"
+        data-testid="follow-play"
+        onClick={isPlaying ? stop : play}
+      >
         <PlayIcon size={13} aria-hidden /> {isPlaying ? 'Stop' : playLabel}
       </Button>
     </footer>

@@ -21,7 +21,7 @@ export function RowDetails({ step, isRefused }: Pick<StoryRow, 'step' | 'isRefus
   const link = (section: Section, label: string) => (
     <button
       type="button"
-      className="follow-link"
+      className="link min-h-6"
       aria-expanded={expanded === section}
       onClick={() => setExpanded(expanded === section ? undefined : section)}
     >
@@ -77,7 +77,7 @@ function DecisionTable({ title, columns, rows }: NonNullable<StepDetails['table'
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a wide table must be scrollable by keyboard
     <section className="follow-section overflow-x-auto" aria-label={title} tabIndex={0}>
-      <table>
+      <table className="data-table">
         <thead>
           <tr>
             {columns.map((column) => (

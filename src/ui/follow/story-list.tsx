@@ -69,7 +69,7 @@ function Row({ row, index, previous, position }: RowProps) {
         aria-current={isCurrent ? 'step' : undefined}
         onClick={() => stepStory(page, index)}
       >
-        <span className="follow-number">{index + 1}</span>
+        <span className="step-number">{index + 1}</span>
         <span className="min-w-0">
           <span className="follow-gap" title={`At ${clockText(row.time, 3)}`}>
             {previous ? formatGap(row.time - previous.time) : clockText(row.time, 0)}
@@ -109,9 +109,7 @@ function End({ index, isPresent }: EndProps) {
         aria-current={isCurrent ? 'step' : undefined}
         onClick={() => stepStory(page, index)}
       >
-        <span className="follow-number">
-          {isOver ? <Check size={12} aria-hidden /> : index + 1}
-        </span>
+        <span className="step-number">{isOver ? <Check size={12} aria-hidden /> : index + 1}</span>
         <span>{endText(isPresent && !isPending ? end : undefined)}</span>
       </button>
       {isCurrent && <Wait />}

@@ -1,6 +1,8 @@
 import { Eye, EyeOff } from 'lucide-react'
 import { useState } from 'react'
 import type { ConfigMap, Secret } from '../../api/generated/core-v1'
+import { decodeBase64 } from '../../std/base64'
+import { toByteArray } from '../../std/bytes'
 import { Button } from '../base/controls/button'
 import { isRedacted } from '../kinds/others/config'
 import { ExpandableList, Hint, Section } from './parts'
@@ -37,7 +39,7 @@ export function ConfigValues({ config }: { readonly config: ConfigMap | Secret }
               // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
               tabIndex={0}
             >
-              {shown ? (isSecret ? decodeSecretValue(value) : value) : '••••••••'}
+              {shown ? (isSecret ? secretText(value) : value) : '••••••••'}
             </pre>
           </li>
         )}
@@ -61,14 +63,13 @@ function RedactedKeys({ keys }: { readonly keys: readonly string[] }) {
   )
 }
 
-/**
- * Decodes a Secret's base64 value as UTF-8. Returns the base64 unchanged if the value is binary.
- */
-function decodeSecretValue(value: string): string {
+/** Returns the base64 that the API holds, and below it the decoded text, unless that is binary. */
+function secretText(base64: string): string {
+  const stored = `base64:  ${base64}`
   try {
-    const bytes = Uint8Array.from(atob(value), (letter) => letter.charCodeAt(0))
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
+    const bytes = toByteArray(decodeBase64(base64))
+    return `${stored}\ndecoded: ${new TextDecoder('utf-8', { fatal: true }).decode(bytes)}`
   } catch {
-    return value
+    return stored
   }
 }

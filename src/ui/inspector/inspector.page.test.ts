@@ -170,7 +170,7 @@ describe('objects', () => {
     await activate(page.within('messages').role('button', /secret\/key created/))
     expect(page.text('inspector')).toContain('••••••••')
     await activate(inspector.role('button', 'Show values'))
-    expect(textOf(inspector.select('pre'))).toBe('secret')
+    expect(textOf(inspector.select('pre'))).toBe('base64: c2VjcmV0 decoded: secret')
   })
 
   it('shows validation and syntax errors for edited YAML', async () => {

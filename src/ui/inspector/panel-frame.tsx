@@ -71,15 +71,10 @@ export function PanelFrame({ kind, name, subtitle, banner, tabs: all }: Props) {
         {banner}
         <TabList
           aria-label="Parts of Details"
-          className={`mt-2 gap-x-3.5 overflow-x-auto overflow-y-hidden border-b border-line in-data-translated:flex-wrap ${tabs.length > 1 ? 'flex' : 'hidden'}`}
+          className={`-mx-2 mt-2 overflow-x-auto in-data-translated:flex-wrap ${tabs.length > 1 ? 'flex' : 'hidden'}`}
         >
           {tabs.map(({ id, label, marked }) => (
-            <Tab
-              key={id}
-              id={id}
-              data-testid={`tab-${id}`}
-              className="-mb-px shrink-0 rounded-t border-b-2 border-transparent px-0.5 py-1.5 text-[13px] font-medium text-muted outline-offset-[-2px] hover:text-ink data-[selected]:border-accent data-[selected]:text-ink"
-            >
+            <Tab key={id} id={id} data-testid={`tab-${id}`} className="tab shrink-0 gap-0 px-2">
               {label}
               {marked && (
                 <span title={marked} className="ml-1 text-accent">

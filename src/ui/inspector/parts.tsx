@@ -111,7 +111,7 @@ export function SubjectLink({ subject, children }: { subject: Subject; children:
   return (
     <button
       type="button"
-      className="min-w-0 rounded text-left font-medium wrap-anywhere text-accent underline-offset-2 hover:underline"
+      className="link min-w-0 wrap-anywhere"
       onClick={() => select(page, subject)}
     >
       {children}
@@ -142,7 +142,7 @@ export function ExpandableList<T>({
       {items.length > first && (
         <button
           type="button"
-          className="mt-1.5 rounded text-[13px] font-medium text-accent underline-offset-2 hover:underline"
+          className="link mt-1.5 text-[13px]"
           aria-expanded={isExpanded}
           onClick={() => setIsExpanded(!isExpanded)}
         >

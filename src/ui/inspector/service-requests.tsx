@@ -71,7 +71,7 @@ function TryIt({ service }: { readonly service: Service }) {
               {requestText(result.url, result.response)}{' '}
               <button
                 type="button"
-                className="rounded font-medium text-accent underline-offset-2 hover:underline"
+                className="link"
                 onClick={() => showRequestTrace(session, result.url, result.response)}
                 data-testid="show-steps"
               >

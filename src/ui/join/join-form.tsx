@@ -40,6 +40,7 @@ export function JoinForm({ initial, isCodeWrong, renamed, onJoin }: Props) {
       <label className="grid gap-1 font-medium">
         Your name
         <input
+          className="field"
           // biome-ignore lint/a11y/noAutofocus: the page has no other purpose
           autoFocus
           autoComplete="name"
@@ -52,6 +53,7 @@ export function JoinForm({ initial, isCodeWrong, renamed, onJoin }: Props) {
         <label className="grid gap-1 font-medium">
           Class code
           <input
+            className="field"
             autoCapitalize="none"
             autoComplete="off"
             spellCheck={false}

@@ -50,6 +50,7 @@ export function ProgressPicker({ code, onChoose }: Props) {
       <p>Did you join on another computer? Your progress file has your seat and your work.</p>
       <Button onClick={() => input.current?.click()}>Open progress file…</Button>
       <input
+        className="field"
         ref={input}
         type="file"
         accept=".json"

@@ -17,7 +17,7 @@ export function BrowserLink({ url, children, fallback = children }: Props) {
   return (
     <button
       type="button"
-      className="max-w-full text-left wrap-anywhere text-accent underline"
+      className="link max-w-full wrap-anywhere"
       title="Open in browser"
       onClick={() => openBrowser(session, url)}
     >

@@ -12,7 +12,7 @@ export function LessonHeader({ open }: { readonly open: OpenLesson }) {
   const stepCount = lesson.exam ? 1 : lesson.steps.length
   const menuText = stepCount > 1 ? `Step ${status.step + 1} of ${stepCount}` : 'Options'
   return (
-    <div className="shrink-0 px-4 pt-1.5 pb-1.5">
+    <div className="lesson-header shrink-0 px-4 pt-1.5 pb-1.5">
       <div className="-mr-2 flex items-center justify-between text-[13px] text-muted">
         {!lesson.exam && <WayBackButton className="-ml-2 shrink-0 px-1.5 font-normal text-muted" />}
         <p className="flex-1 truncate not-first:invisible">

@@ -79,7 +79,7 @@ function Table({ rows }: Pick<Extract<Block, { type: 'table' }>, 'rows'>) {
   })
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
-    <table tabIndex={0}>
+    <table className="data-table" tabIndex={0}>
       <thead>{head}</thead>
       <tbody>{body}</tbody>
     </table>
@@ -181,7 +181,7 @@ function InlineView({ inline, isProse }: InlineProps): ReactNode {
   }
   const target = inline.url.startsWith('#') ? undefined : '_blank'
   const link = (
-    <a className="text-accent underline" href={inline.url} target={target} rel="noreferrer">
+    <a className="link" href={inline.url} target={target} rel="noreferrer">
       {children}
     </a>
   )

@@ -35,7 +35,7 @@ export function Revealed({ label, className = '', testId, children }: Props) {
 }
 
 /** Calls `act` now, or once no other tab covers the lesson. Returns a function that ends that wait. */
-export function whenInFront(part: HTMLElement, act: () => void): () => void {
+function whenInFront(part: HTMLElement, act: () => void): () => void {
   if (part.offsetParent) {
     act()
     return () => {}

@@ -6,7 +6,7 @@ import { type OpenLesson, phaseOf, stepOf } from '../session/teaching/open-lesso
 import { answerQuestion } from './lesson-actions'
 import { InlineText, LessonText } from './lesson-text'
 import { FileBlock, MoveBlock } from './move-block'
-import { Revealed, whenInFront } from './revealed'
+import { Revealed } from './revealed'
 import { StepResult } from './step-result'
 
 interface Props {
@@ -68,23 +68,26 @@ export function TaskReminder({ open }: Props) {
   )
 }
 
-/** If a step's text is taller than the panel, it opens at its task. A first question needs its introduction. */
+/**
+ * Keeps a step's task, or its result, in view whenever the panel changes its size, as when the browser
+ * opens below it. A first question needs its introduction, so it stays at the top until that folds.
+ */
 function useTaskInView(isFirstQuestion: boolean) {
   const [opensAtTop] = useState(isFirstQuestion)
   const body = useRef<HTMLDivElement>(null)
   useEffect(() => {
     const part = body.current
-    if (opensAtTop || !part) return undefined
-    const reveal = () => part.querySelector('.lesson-task')?.scrollIntoView({ block: 'nearest' })
-    let stopWaiting = () => {}
-    // The step's layout gives the panel its width after this render.
-    const frame = requestAnimationFrame(() => {
-      stopWaiting = whenInFront(part, reveal)
-    })
-    return () => {
-      cancelAnimationFrame(frame)
-      stopWaiting()
+    if (!part) return undefined
+    const reveal = () => {
+      const parts = part.querySelectorAll('.lesson-task, .lesson-result')
+      parts[parts.length - 1]?.scrollIntoView({ block: 'nearest' })
     }
+    // The observer also reports the first size, and the size after another tab has covered the panel.
+    const observer = new ResizeObserver(() => {
+      if (!opensAtTop || part.querySelector('.lesson-introduction')) reveal()
+    })
+    observer.observe(part)
+    return () => observer.disconnect()
   }, [opensAtTop])
   return body
 }

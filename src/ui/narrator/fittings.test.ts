@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { fittingsOf } from './fittings'
 
-it('tries each layout before it drops a sentence, and drops the cause last', () => {
+it("drops the result's sentences first, and a problem's cause last", () => {
   const problem = { tone: 'bad', text: 'X.', detail: 'Y.' } as const
   const all = fittingsOf({
     id: 'result',
@@ -11,8 +11,8 @@ it('tries each layout before it drops a sentence, and drops the cause last', () 
     detail: 'B. C.',
     problem,
   })
-  const texts = all.map(({ shown: { text, detail, problem } }) =>
+  const texts = all.map(({ text, detail, problem }) =>
     [text, detail, problem?.text, problem?.detail].join('').replace(/\W/g, ''),
   )
-  expect(texts.join(' ')).toBe('ABCXY ABCXY ABCXY ABXY AXY AX X A')
+  expect(texts.join(' ')).toBe('ABCXY ABXY AXY XY X A')
 })

@@ -2,30 +2,26 @@
 import { sentencesOf } from '../../lab/explanations/result'
 import type { Message } from '../session/view/offer'
 
-export interface Fitting {
-  /** `rows` begins each place on its own line, `flow` doesn't, and `dense` has one more line. */
-  readonly layout: 'rows' | 'flow' | 'dense'
-  readonly shown: Message
+/** Returns the whole message first. Each later form leaves out more, and a problem's cause goes last. */
+export function fittingsOf(message: Message): readonly Message[] {
+  const { problem } = message
+  const leads = startsOf(message.detail).map((detail) => ({ ...message, detail }))
+  if (!problem) return [message, ...leads]
+  const brief = { ...message, detail: '' }
+  const alone = { ...message, ...problem, sign: problem.tone, problem: undefined }
+  const withCause = [problem.detail, ...startsOf(problem.detail).slice(0, -1)]
+  return [
+    message,
+    ...leads,
+    ...withCause.slice(1).map((detail) => ({ ...brief, problem: { ...problem, detail } })),
+    ...withCause.map((detail) => ({ ...alone, detail })),
+    { ...alone, detail: '' },
+    { ...brief, problem: undefined },
+  ]
 }
 
-/** Returns the roomiest first. Those after the whole ones each leave out another sentence. */
-export function fittingsOf(message: Message): readonly Fitting[] {
-  const all: Fitting[] = (['rows', 'flow', 'dense'] as const).map((layout) => ({
-    layout,
-    shown: message,
-  }))
-  const first = [...sentencesOf(message.detail ?? '')]
-  const second = [...sentencesOf(message.problem?.detail ?? '')]
-  while (first.length + second.length > 0) {
-    // A problem's first sentence after its headline is its cause, which goes last.
-    const longer = first.length >= second.length ? first : second
-    longer.pop()
-    const problem = message.problem && { ...message.problem, detail: second.join(' ') }
-    all.push({ layout: 'dense', shown: { ...message, detail: first.join(' '), problem } })
-  }
-  const { problem } = message
-  const alone = problem && [{ text: problem.text, tone: problem.tone, sign: problem.tone }, {}]
-  for (const place of alone ?? [{}])
-    all.push({ layout: 'dense', shown: { ...message, ...place, detail: '', problem: undefined } })
-  return all
+/** For `A. B. C.`, returns `A. B.`, `A.` and an empty string. */
+function startsOf(text = ''): readonly string[] {
+  const sentences = [...sentencesOf(text)]
+  return sentences.map((_, index) => sentences.slice(0, -index - 1).join(' '))
 }

@@ -3,17 +3,17 @@ import { ArrowRight, Check, Crown, LoaderCircle, TriangleAlert, X } from 'lucide
 import type { MouseEvent } from 'react'
 import { Button } from '../base/controls/button'
 import { CloseButton } from '../base/controls/close-button'
-import { Unbroken } from '../base/controls/unbroken'
 import { withShortPodNames } from '../kinds/pod/names'
 import { byUrgency, type Message, offersStore } from '../session/view/offer'
+import { NamedText } from './named-text'
 
 const SIGNS = {
-  plain: { Icon: ArrowRight, color: 'tone-grey' },
-  good: { Icon: Check, color: 'tone-green' },
-  warn: { Icon: TriangleAlert, color: 'tone-amber' },
-  bad: { Icon: X, color: 'tone-red' },
-  leader: { Icon: Crown, color: 'tone-amber' },
-  busy: { Icon: LoaderCircle, color: 'tone-blue' },
+  plain: { Icon: ArrowRight, color: 'text-grey' },
+  good: { Icon: Check, color: 'text-green' },
+  warn: { Icon: TriangleAlert, color: 'text-amber' },
+  bad: { Icon: X, color: 'text-red' },
+  leader: { Icon: Crown, color: 'text-amber' },
+  busy: { Icon: LoaderCircle, color: 'text-blue' },
 }
 
 interface Props {
@@ -24,7 +24,7 @@ export function MessageSign({ message: { tone, sign = tone } }: Props) {
   const { Icon, color } = SIGNS[sign]
   return (
     <span className={`message-sign ${color}`}>
-      <Icon size={13} strokeWidth={2.5} aria-hidden />
+      <Icon size={15} strokeWidth={2.5} aria-hidden />
     </span>
   )
 }
@@ -35,12 +35,12 @@ export function MessageText({ message }: Props) {
   return (
     <span data-testid={id} data-tone={tone} data-outcome={outcome}>
       <b className="font-semibold">
-        <Unbroken text={withShortPodNames(text)} />
+        <NamedText text={withShortPodNames(text)} />
       </b>
       {detail && (
         <span className="text-muted">
           {' '}
-          <Unbroken text={withShortPodNames(detail)} />
+          <NamedText text={withShortPodNames(detail)} />
         </span>
       )}
       {second && <SecondPlace message={second} />}

@@ -23,8 +23,12 @@ import { MessageButtons, MessageRow, MessageSign, MessageText, SecondPlace } fro
 export function Narrator() {
   const page = usePage()
   const { first, second, buttons, others } = placesOf(useMessages())
-  const { text, shown, layout, isCut } = useFitted(first, second)
-  const hasOwnButtons = (message: Message) => hasButtons(message) && message.id !== buttons?.id
+  const { text, shown, isDense, isCut } = useFitted(first, second)
+  // Beside More and Undo, the line has room for one button of a message.
+  const isCrowded = others.length > 0 || isCut || !!first?.more || !!first?.rows
+  const listedButtons = (message: Message): Message =>
+    message.id === buttons?.id ? splitButtons(message, isCrowded).listed : message
+  const hasOwnButtons = (message: Message) => hasButtons(listedButtons(message))
   const continued = [first, second]
     .filter((message) => message !== undefined)
     .filter((message) => isCut || message.more || message.rows || hasOwnButtons(message))
@@ -35,8 +39,13 @@ export function Narrator() {
   const Chevron = isOpen ? ChevronDown : ChevronUp
   return (
     <section className="narrator" aria-label="Narrator" data-testid="narrator">
-      {shown && <MessageSign message={shown} />}
-      <div ref={text} tabIndex={-1} data-layout={layout} className="narrator-text outline-none">
+      <div
+        ref={text}
+        tabIndex={-1}
+        data-dense={isDense || undefined}
+        className="narrator-text outline-none"
+      >
+        {shown && <MessageSign message={shown} />}
         {shown && shown.id !== 'notice' && <Sentence message={shown} />}
         {second && second.id !== 'notice' && <SecondPlace message={second} />}
         <NoticeText
@@ -45,7 +54,7 @@ export function Narrator() {
         />
       </div>
       <div className="narrator-buttons">
-        {buttons && <MessageButtons message={buttons} />}
+        {buttons && <MessageButtons message={splitButtons(buttons, isCrowded).inLine} />}
         {hasList && (
           <Button
             variant="quiet"
@@ -60,7 +69,12 @@ export function Narrator() {
       </div>
       {isOpen && first && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a long list must scroll by keyboard
-        <ul tabIndex={0} className="message-list" aria-label="Messages" data-testid="message-list">
+        <ul
+          tabIndex={0}
+          className="message-list floating"
+          aria-label="Messages"
+          data-testid="message-list"
+        >
           {continued.map((message) => (
             <li key={message.id} className="message-row">
               {isCut && (
@@ -71,7 +85,7 @@ export function Narrator() {
                   {escapeDirectionControls(withShortPodNames(message.more))}
                 </p>
               )}
-              {hasOwnButtons(message) && <MessageButtons message={message} />}
+              <MessageButtons message={listedButtons(message)} />
               {message.rows?.content}
             </li>
           ))}
@@ -87,6 +101,18 @@ export function Narrator() {
 
 const hasButtons = (message: Message | undefined) =>
   !!(message?.action ?? message?.otherAction ?? message?.onClose)
+
+/** Divides a message's buttons between the line and the list. A crowded line gets only the first. */
+function splitButtons(message: Message, isCrowded: boolean) {
+  const { action, otherAction, onClose } = message
+  const none = { ...message, action: undefined, otherAction: undefined, onClose: undefined }
+  const main = otherAction ?? action
+  if (!main || !(isCrowded || (otherAction && onClose))) return { inLine: message, listed: none }
+  return {
+    inLine: { ...none, action: main },
+    listed: { ...none, action: otherAction && action, onClose },
+  }
+}
 
 /** Sorts messages into the line and the list. The line has room for the `buttons` of one. */
 function placesOf([first, ...rest]: readonly Message[]) {
@@ -113,7 +139,8 @@ function useFitted(message: Message | undefined, second: Message | undefined) {
   const room = [length, useWindowWidth(), isPresenting, size, button?.label].join()
   const [cut, setCut] = useState({ room, count: 0 })
   const count = cut.room === room ? cut.count : 0
-  const fittings = message ? fittingsOf(message) : []
+  // The second try has the whole message again, in a phone's smaller type.
+  const fittings = message ? [message, ...fittingsOf(message)] : []
   useLayoutEffect(() => {
     const element = text.current!
     const shorten = () => {
@@ -126,8 +153,8 @@ function useFitted(message: Message | undefined, second: Message | undefined) {
     observer.observe(element)
     return () => observer.disconnect()
   }, [room, count, fittings.length])
-  const { shown, layout } = fittings[count] ?? fittings.at(-1) ?? {}
-  return { text, shown, layout, isCut: shown !== message }
+  const shown = fittings[count] ?? fittings.at(-1)
+  return { text, shown, isDense: count > 0, isCut: shown !== message }
 }
 
 /** In presenter mode, a click highlights the message's subjects on the stage, until the next click. */

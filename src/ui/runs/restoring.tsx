@@ -37,7 +37,7 @@ export function Restoring({ until, isRewind, onStop, onSkip }: Props) {
     <div
       role="status"
       data-testid="restoring"
-      className={`fixed z-30 max-w-[92vw] rounded-xl border border-line bg-surface shadow-lg ${place}`}
+      className={`fixed z-30 max-w-[92vw] floating ${place}`}
     >
       <p className="font-semibold">{isRewind ? 'Replaying the run' : 'Restoring your cluster'}</p>
       <progress

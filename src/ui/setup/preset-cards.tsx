@@ -66,7 +66,7 @@ export function PresetCards({ chosen, onChoose }: Props) {
         )}
         <button
           type="button"
-          className="ml-auto rounded text-[13px] font-medium text-accent underline-offset-2 hover:underline"
+          className="link ml-auto text-[13px]"
           aria-expanded={showsAll}
           onClick={() => setShowsAll(!showsAll)}
         >

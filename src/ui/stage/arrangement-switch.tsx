@@ -31,7 +31,7 @@ export function ArrangementSwitch({ hasTables = false }: { readonly hasTables?: 
           <button
             key={name}
             type="button"
-            className="segment"
+            className="tab"
             aria-pressed={view === name}
             aria-label={label}
             title={`${title} (A for next)`}
@@ -45,7 +45,7 @@ export function ArrangementSwitch({ hasTables = false }: { readonly hasTables?: 
       })}
       <button
         type="button"
-        className="segment"
+        className="tab"
         hidden={!hasTables && !isTablesOpen}
         aria-label="Tables"
         aria-pressed={isTablesOpen}

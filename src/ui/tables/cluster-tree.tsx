@@ -104,7 +104,7 @@ function renderBranch(page: Page, branch: Branch) {
             </div>
             {subject && (
               <Button
-                className="tables-more ml-auto"
+                className="btn btn-quiet size-6 shrink-0 px-0 ml-auto"
                 aria-label={`Actions for ${title}`}
                 onPress={({ target }) => openMenuAt(page, subject, target)}
               >

@@ -189,7 +189,7 @@ function renderRow(page: Page, { id, subject, cells }: RowData) {
       <Cell className="tables-cell">
         {subject && subject.kind !== 'graph' && (
           <Button
-            className="tables-more"
+            className="btn btn-quiet size-6 shrink-0 px-0"
             aria-label={`Actions for ${cells[0]?.text}`}
             onPress={({ target }) => openMenuAt(page, subject, target)}
           >

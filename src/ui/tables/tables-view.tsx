@@ -69,9 +69,9 @@ export default function TablesView() {
         onSelectionChange={(key) => show(key as TablesTab)}
         className="flex min-h-0 flex-1 flex-col"
       >
-        <TabList aria-label="Tree or table" className="tables-tabs">
+        <TabList aria-label="Tree or table" className="flex shrink-0 px-2.5 py-1">
           {tabs.map(({ id, title }) => (
-            <Tab key={id} id={id} className="tables-tab">
+            <Tab key={id} id={id} className="tab">
               {title}
             </Tab>
           ))}

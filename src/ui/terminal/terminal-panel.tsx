@@ -54,7 +54,7 @@ export default function TerminalPanel({ isShown, canHide = true }: Props) {
             <Tab key={tab.id} tab={tab} isCurrent={tab.id === current} />
           ))}
         </div>
-        <IconButton icon={Plus} label="New shell" onClick={() => add()} />
+        <IconButton icon={Plus} label="New shell" className="btn-quiet" onClick={() => add()} />
         <span className="ml-auto flex shrink-0 items-center gap-1.5" hidden={!canHide}>
           {canHide && <KubectlBridgeButton />}
           <CloseButton label="Hide terminal" onClick={hideAndRestoreFocus} />
@@ -78,7 +78,7 @@ function Tab({ tab, isCurrent }: { readonly tab: ShellTab; readonly isCurrent: b
       role="tab"
       aria-selected={isCurrent}
       aria-keyshortcuts="Delete"
-      className={`shell-tab ${isCurrent ? 'shell-tab-current' : ''}`}
+      className="tab max-w-60"
       title={tab.target && execLine(tab.target)}
       onClick={() => select(tab.id)}
       onKeyDown={({ key }) => key === 'Delete' && close(tab.id)}
@@ -113,7 +113,12 @@ function KubectlBridgeButton() {
     } else notify(page, `Type this into your own terminal: ${line}`)
   }
   return (
-    <Button className="h-7 max-[719px]:hidden presenter:hidden" title={line} onClick={copy}>
+    <Button
+      variant="quiet"
+      className="max-[719px]:hidden presenter:hidden"
+      title={line}
+      onClick={copy}
+    >
       Use my own kubectl
     </Button>
   )

@@ -1,5 +1,5 @@
 import './chart.css'
-import { type PointerEvent, type ReactNode, useRef, useState } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import type { AutoscalerReport } from '../../api/autoscaler-report'
 import { splitKey } from '../../api/object'
 import type { Phase } from '../../lab/inspections/history'
@@ -14,7 +14,7 @@ import { showChart } from '../session/view/chart-state'
 import { autoscalerRows, type ChartRow, latencyRow, readingText, workloadRows } from './chart-rows'
 import { PhaseLane, VisitLane, visitBars } from './lanes'
 import { positionInRange, type TimeRange } from './marks'
-import { useRange, useWheel, useWidth } from './strip'
+import { timeAt, useRange, useWheel, useWidth } from './strip'
 import { timelineStore } from './timeline-state'
 
 /** A phase that still lasts counts as the longest. */
@@ -50,11 +50,6 @@ export default function ChartDrawer() {
     ...autoscalerRows(report?.decisions ?? []),
   ]
   const latency = latencyRow(visits.bars, visits.barMicros)
-  const timeAt = ({ clientX, currentTarget }: PointerEvent) => {
-    const box = currentTarget.getBoundingClientRect()
-    const share = (clientX - box.left) / box.width
-    return Math.round(range.from + share * (range.to - range.from))
-  }
   return (
     <section className="chart enlarged" aria-label="Enlarged timeline" data-testid="chart">
       <div className="chart-rows">
@@ -76,9 +71,9 @@ export default function ChartDrawer() {
         <div
           ref={box}
           className="chart-pointer"
-          onPointerMove={(event) => setPointed(timeAt(event))}
+          onPointerMove={(event) => setPointed(timeAt(event, range))}
           onPointerLeave={() => setPointed(undefined)}
-          onPointerUp={(event) => selectTime(timeAt(event))}
+          onPointerUp={(event) => selectTime(timeAt(event, range))}
         >
           <span style={{ left: `${positionInRange(time, range) * 100}%` }} />
         </div>

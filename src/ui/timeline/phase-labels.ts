@@ -24,13 +24,42 @@ function phaseText({ label, isWait, from, to }: Phase, now: number): string {
 }
 
 /**
+ * Returns the phases of the incident at a time, or else those of the latest one. An incident is a run
+ * of phases without a gap. A plain start or update counts as the latest only while it lasts.
+ */
+export function incidentAt(phases: readonly Phase[], time: number | undefined): readonly Phase[] {
+  const incidents: Phase[][] = []
+  let end = Number.NEGATIVE_INFINITY
+  for (const phase of phases) {
+    if (phase.from > end) incidents.push([])
+    incidents.at(-1)!.push(phase)
+    end = Math.max(end, phase.to ?? Number.POSITIVE_INFINITY)
+  }
+  const isPointedAt = ({ from, to = time }: Phase) =>
+    time !== undefined && from <= time && time <= to!
+  const isNotable = ({ tone, to }: Phase) => tone !== 'busy' || to === undefined
+  return (
+    incidents.find((incident) => incident.some(isPointedAt)) ??
+    incidents.findLast((incident) => incident.some(isNotable)) ??
+    []
+  )
+}
+
+interface Placing {
+  readonly width: number
+  readonly now: number
+  /** The phases that may get a label. The default is all. */
+  readonly labeled?: readonly Phase[]
+}
+
+/**
  * Centers each label on its phase. Labels that collide move apart and keep their order. If that takes
  * one too far, the shortest phase among them loses its label.
  */
 export function placePhases(
   phases: readonly Phase[],
   range: TimeRange,
-  { width, now }: { readonly width: number; readonly now: number },
+  { width, now, labeled: wanted = phases }: Placing,
 ): readonly PlacedPhase[] {
   const xOf = (time: number) => Math.min(1, Math.max(0, positionInRange(time, range))) * width
   const lengthOf = ({ from, to = now }: Phase) => to - from
@@ -45,6 +74,8 @@ export function placePhases(
       }),
     )
   const labeled = placed
+    .filter(({ from, label }) => wanted.some((one) => one.from === from && one.label === label))
+
     .filter((phase) => !phase.to || lengthOf(phase) >= 500_000)
     .slice(-LABELS_MAX)
   const shiftOf = (phase: PlacedPhase) => Math.abs(phase.labelLeft! - centeredLeft(phase))

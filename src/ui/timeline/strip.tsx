@@ -2,7 +2,7 @@ import { ZoomIn } from 'lucide-react'
 import { type KeyboardEvent, memo, useEffect, useMemo, useRef, useState } from 'react'
 import { MenuButton, type MenuEntry } from '../base/controls/menu-button'
 import { clockText } from '../base/time'
-import { useHistory } from '../kinds/activity/history'
+
 import type { ActivityItem } from '../kinds/activity/item'
 import { timersOf } from '../kinds/cluster/timers'
 import { useSession } from '../session/owners/contexts'
@@ -11,8 +11,7 @@ import { derive } from '../session/sources/derive'
 import { useLab, useValue } from '../session/sources/hooks'
 import { select } from '../session/view/ui-state'
 import { viewStore } from '../session/view/view-settings'
-import { type Axis, PhaseLane, VisitLane, visitBars } from './lanes'
-import { MARK_STYLES } from './mark-styles'
+import { Band } from './band'
 import {
   marksOf,
   positionInRange,
@@ -23,13 +22,13 @@ import {
 } from './marks'
 import { timelineStore } from './timeline-state'
 
-/** The minimum distance between marks, in pixels: the width of an icon, plus a margin. */
+/** The minimum distance between marks, in pixels, so that each can be pressed. */
 const MARK_PX = 18
 const TIMERS_MAX = 24
 
 /**
- * The timeline: virtual time from left to right, with the phases of incidents, the visits, and a
- * mark for each notable caption. It is a single slider, whose value is the moment that Go back shows.
+ * The timeline: virtual time from left to right, with a band for the app's health, and a
+ * tick for each notable caption. It is a single slider, whose value is the moment that Go back shows.
  */
 export function Strip({ session, lines }: { session: Session; lines: readonly ActivityItem[] }) {
   const range = useRange()
@@ -42,6 +41,7 @@ export function Strip({ session, lines }: { session: Session; lines: readonly Ac
     [lines, from, to, width],
   )
   const drag = useDrag(range, width, marks)
+  const [pointedTime, setPointedTime] = useState<number>()
   const selectedTime = timelineStore.use((state) => state.selectedTime)
   const selected = marks.find((mark) => timeOfMark(mark) === selectedTime)
   const moment = selectedTime === undefined ? 'Now' : clockText(selectedTime, 0)
@@ -56,16 +56,19 @@ export function Strip({ session, lines }: { session: Session; lines: readonly Ac
       aria-valuenow={Math.min(to, Math.max(from, selectedTime ?? to))}
       aria-valuetext={selected?.title ?? moment}
       title={`${clockText(from, 0)} to ${clockText(to, 0)}. Scroll or press + and - to zoom, and 0 to show all.`}
-      className="relative flex h-9 min-w-0 flex-1 flex-col cursor-pointer touch-none overflow-hidden rounded-lg border border-line bg-stage max-[720px]:hidden"
+      className="relative flex h-9 min-w-0 flex-1 flex-col cursor-pointer touch-none overflow-hidden rounded max-[720px]:hidden"
       data-testid="strip"
       onKeyDown={(event) => handleKey(session, event, marks, range)}
       onDoubleClick={() => timelineStore(session).getState().setRange({})}
       {...drag}
+      onPointerMove={(event) => {
+        drag.onPointerMove(event)
+        setPointedTime(timeAt(event, range))
+      }}
+      onPointerLeave={() => setPointedTime(undefined)}
     >
-      <PhaseLane range={range} width={width} />
-      <Visits range={range} width={width} />
+      <Band range={range} width={width} pointedTime={pointedTime ?? selectedTime} />
       <UpcomingTimers session={session} range={range} />
-      <NowMarker session={session} range={range} width={width} />
       {marks.map((mark) => (
         <StripMark key={mark.id} mark={mark} />
       ))}
@@ -74,8 +77,10 @@ export function Strip({ session, lines }: { session: Session; lines: readonly Ac
   )
 }
 
-function Visits(axis: Axis) {
-  return <VisitLane hasLatency {...visitBars(useHistory(), axis)} range={axis.range} />
+/** The time under the pointer. */
+export function timeAt({ clientX, currentTarget }: React.PointerEvent, range: TimeRange): number {
+  const { left, width } = currentTarget.getBoundingClientRect()
+  return Math.round(range.from + ((clientX - left) / width) * (range.to - range.from))
 }
 
 /** On a touch screen, the menu that takes the place of the timeline's wheel, keys and double click. */
@@ -240,35 +245,13 @@ function useDrag(range: TimeRange, width: number, marks: readonly TimelineMark[]
       const drag = start.current
       start.current = undefined
       if (!drag || Math.abs(event.clientX - drag.x) >= 3) return
-      const { left, width } = event.currentTarget.getBoundingClientRect()
-      const time = range.from + ((event.clientX - left) / width) * (range.to - range.from)
+
       timelineStore(session)
         .getState()
-        .selectTime(drag.mark ? timeOfMark(drag.mark) : Math.round(time))
+        .selectTime(drag.mark ? timeOfMark(drag.mark) : timeAt(event, range))
       if (drag.mark) openMark(session, drag.mark)
     },
   }
-}
-
-interface NowMarkerProps {
-  readonly session: Session
-  readonly range: TimeRange
-  /** The timeline's width, in pixels. */
-  readonly width: number
-}
-
-/** The vertical line at the current virtual time. It moves by whole pixels, to save repaints. */
-function NowMarker({ session, range, width }: NowMarkerProps) {
-  const now = useValue(session.lab)?.time ?? 0
-  const at = positionInRange(now, range)
-  if (at < 0 || at > 1) return null
-  return (
-    <span
-      className="pointer-events-none absolute top-3.5 bottom-0 w-0.5 bg-accent"
-      style={{ left: Math.round(at * width) }}
-      aria-hidden
-    />
-  )
 }
 
 /** The dashed line at the past moment that the user has clicked. */
@@ -284,7 +267,7 @@ function SelectedTimeMarker({
   if (selectedTime === undefined || selectedTime >= now || selectedTime < range.from) return null
   return (
     <span
-      className="pointer-events-none absolute inset-y-0 border-l-2 border-dashed border-accent"
+      className="pointer-events-none absolute top-3.5 bottom-0 border-l-2 border-dashed border-accent"
       style={{ left: `${positionInRange(selectedTime, range) * 100}%` }}
       aria-hidden
     />
@@ -314,7 +297,7 @@ function UpcomingTimers({
         .map((timer) => (
           <span
             key={timer.id}
-            className="absolute bottom-0.5 h-3.5 w-0.5 rounded-full bg-line-strong"
+            className="absolute bottom-1 h-1.5 w-0.5 rounded-full bg-line-strong"
             style={{ left: `${positionInRange(timer.endMicros, range) * 100}%` }}
             title={`${clockText(timer.endMicros, 0)} ${timer.description}`}
           />
@@ -337,17 +320,16 @@ function openMark(session: Session, { lines }: TimelineMark): void {
 }
 
 const StripMark = memo(function StripMark({ mark }: { readonly mark: TimelineMark }) {
-  const { icon: Icon, tone } = MARK_STYLES[mark.kind]
   return (
     <span
-      className={`absolute bottom-0 grid size-4 -translate-x-1/2 place-items-center rounded-full hover:ring-1 hover:ring-current ${tone}`}
-      style={{ left: `clamp(11px, ${mark.at * 100}%, 100% - 11px)` }}
+      className="absolute bottom-0 flex h-5 w-4 -translate-x-1/2 items-end justify-center pb-0.5 text-muted hover:text-accent"
+      style={{ left: `clamp(1px, ${mark.at * 100}%, 100% - 1px)` }}
       title={mark.title}
       data-testid="mark"
       data-kind={mark.kind}
       data-mark={mark.id}
     >
-      <Icon size={11} strokeWidth={2.5} aria-hidden />
+      <span className="h-1.5 w-0.5 rounded-full bg-current" />
     </span>
   )
 })

@@ -40,7 +40,7 @@ function Subjects({ subjects }: Pick<CopyNote, 'subjects'>) {
       {hidden > 0 && (
         <button
           type="button"
-          className="text-[13px] whitespace-nowrap text-accent underline"
+          className="link text-[13px] whitespace-nowrap"
           aria-expanded={isExpanded}
           onClick={() => setExpanded(!isExpanded)}
         >

@@ -56,7 +56,7 @@ export function LinkScreen({ state }: Props) {
         {state !== 'connecting' && (
           <p className="text-muted">
             You can paste the link into this tab, or{' '}
-            <a className="text-accent underline" href={`?${simulatorParameter}`}>
+            <a className="link" href={`?${simulatorParameter}`}>
               open the simulator
             </a>{' '}
             instead.

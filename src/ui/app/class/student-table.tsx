@@ -43,7 +43,7 @@ export function StudentTable({ room, showsNames, onAction }: Props) {
     return <p className="py-6 text-muted">No student has joined yet.</p>
   return (
     <div className="class-table">
-      <table>
+      <table className="data-table">
         <thead>
           <tr>
             {['Student', 'Lesson', 'Goals', 'Hints', 'On step'].map((heading) => (

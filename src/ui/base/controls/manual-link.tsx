@@ -4,12 +4,7 @@ import { manualTopics } from '../manual-topics'
 export function ManualLink({ topic }: { readonly topic: keyof typeof manualTopics }) {
   const [label, path] = manualTopics[topic]
   return (
-    <a
-      className="rounded text-accent underline underline-offset-2"
-      href={`docs/${path}`}
-      target="_blank"
-      rel="noreferrer"
-    >
+    <a className="link" href={`docs/${path}`} target="_blank" rel="noreferrer">
       {label}
     </a>
   )

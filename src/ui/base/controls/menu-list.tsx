@@ -26,7 +26,7 @@ export default function MenuList({ label, groups, anchor, onChoose, onClose }: P
       onOpenChange={(open) => {
         if (!open) onClose()
       }}
-      className="flex max-w-[94vw] min-w-56 flex-col rounded-xl border border-line bg-raised p-1 shadow-lg outline-none"
+      className="flex max-w-[94vw] min-w-56 flex-col floating p-1 outline-none"
     >
       <Menu
         aria-label={label}

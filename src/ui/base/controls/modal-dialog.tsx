@@ -24,9 +24,7 @@ export function ModalDialog(props: Props) {
       onOpenChange={(isOpen) => !isOpen && onClose()}
       className={`fixed inset-0 grid bg-[rgb(10_14_24/0.45)] zoomed:overflow-y-auto ${placeClassName ?? 'z-40 place-items-center'}`}
     >
-      <Modal
-        className={`rounded-2xl border border-line bg-surface shadow-xl outline-none ${boxClassName}`}
-      >
+      <Modal className={`floating rounded-2xl bg-surface outline-none ${boxClassName}`}>
         <Dialog className={`outline-none ${className}`} {...rest} />
       </Modal>
     </ModalOverlay>

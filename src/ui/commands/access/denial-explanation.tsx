@@ -79,12 +79,7 @@ function ObjectLink({ object }: { readonly object: KubeObject }) {
     showDetails(page, subjectOf(object))
   }
   return (
-    <button
-      type="button"
-      className="rounded text-left font-medium text-accent underline-offset-2 hover:underline"
-      title="Show details"
-      onClick={inspect}
-    >
+    <button type="button" className="link" title="Show details" onClick={inspect}>
       {object.kind} {object.metadata.name}
     </button>
   )

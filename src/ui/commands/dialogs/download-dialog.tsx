@@ -54,12 +54,7 @@ function FileDialog({ url, reason, answer }: FileQuestion & Prompt) {
     >
       <div className="grid gap-3 text-sm">
         <p>{reason}</p>
-        <a
-          className={`${URL_CLASS} text-accent underline`}
-          href={url}
-          target="_blank"
-          rel="noreferrer"
-        >
+        <a className={`link ${URL_CLASS}`} href={url} target="_blank" rel="noreferrer">
           {url}
         </a>
         <label className="grid gap-2">

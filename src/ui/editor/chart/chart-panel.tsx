@@ -7,7 +7,6 @@ import { lazyComponent } from '../../base/loading/lazy-component'
 import { bindKeys } from '../../commands/keys'
 import { usePage, useSession } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
-import { APPLY_KEYS } from '../editor-footer'
 import type { TabsState } from '../tabs/tabs'
 import { activeTab, findTab, tabsStore } from '../tabs/tabs'
 import { rangeOfLine, type TextEditor } from '../text/text-editor'
@@ -137,7 +136,7 @@ export default function ChartPanel({ chart, editor, isAwaited }: Props) {
         <Tip text={preview ? `Run ${helmLine(chart, preview)}` : 'Run helm'}>
           <Button
             variant="primary"
-            className="h-8 min-w-0"
+            className="min-w-0"
             onClick={() => installChart(session, chart)}
             data-testid="install-chart"
           >
@@ -145,12 +144,11 @@ export default function ChartPanel({ chart, editor, isAwaited }: Props) {
             <span className="truncate">
               {verb} {release?.name}
             </span>
-            <kbd className="narrow-hidden font-sans text-xs">{APPLY_KEYS}</kbd>
           </Button>
         </Tip>
         <Tip text="Save the chart as a .tgz file">
-          <Button className="h-8" onClick={() => downloadChart(session, chart)}>
-            <Download size={14} aria-hidden className="narrow-hidden" /> Download
+          <Button onClick={() => downloadChart(session, chart)}>
+            <Download size={14} aria-hidden /> Download
           </Button>
         </Tip>
       </div>

@@ -34,11 +34,7 @@ export function RepairBar({ editor, review }: Props) {
     >
       <span className="min-w-0 flex-1 wrap-anywhere">
         {index > 0 && 'Or '}
-        <button
-          type="button"
-          className="rounded font-medium text-accent underline underline-offset-2"
-          onClick={() => editor.goTo(rangeOfLine(edit.line))}
-        >
+        <button type="button" className="link" onClick={() => editor.goTo(rangeOfLine(edit.line))}>
           {index > 0 ? 'line' : 'Line'} {edit.line}
         </button>
         : <HintText text={edit.sentence} />

@@ -101,7 +101,7 @@ export function MessageList({
           )}
           <button
             type="button"
-            className="icon-btn size-6"
+            className="btn btn-quiet size-6 px-0"
             aria-expanded={open}
             aria-label="Messages"
             title={open ? 'Hide messages' : 'Show messages'}
@@ -161,7 +161,7 @@ function MessageItem({ message, onGoTo, onCreateNamespace, onRecreate }: ItemPro
             {' '}
             <button
               type="button"
-              className="rounded text-left font-medium wrap-anywhere text-accent underline underline-offset-2"
+              className="link wrap-anywhere"
               title={range.file}
               onClick={() => onGoTo(range)}
             >

@@ -15,7 +15,7 @@ import { notify } from '../../session/view/ui-state'
 import { viewStore } from '../../session/view/view-settings'
 import { editorLinkOf } from '../../session/work/editor-link'
 import { lastApplyOf } from '../../session/work/last-apply'
-import { applyCountStore } from '../../session/work/latest-action'
+import { appliedTextStore, applyCountStore } from '../../session/work/latest-action'
 import { appOf, chartsStore } from '../chart/charts'
 import { controllerNames, isScriptName } from '../controller/names'
 import { manifestNotes } from '../notes/manifest-notes'
@@ -229,6 +229,7 @@ export function useRuns(
     if (!supports(session, KIND_NEEDS[textKind(currentTab)])) return
     if (action === 'apply') {
       applyCountStore(session).setState((count) => count + 1)
+      appliedTextStore(session).setState(currentTab.text, true)
       outdateUndo(session)
     }
     const { chart } = currentTab

@@ -58,7 +58,12 @@ export function TabMenu({ onRename, onClose }: Props) {
   }
   return (
     <>
-      <MenuButton label="Editor menu" groups={groups} className="icon-btn" testId="tab-menu">
+      <MenuButton
+        label="Editor menu"
+        groups={groups}
+        className="btn btn-quiet size-7 px-0 text-muted"
+        testId="tab-menu"
+      >
         <Ellipsis size={15} aria-hidden />
       </MenuButton>
       <input

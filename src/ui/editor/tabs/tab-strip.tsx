@@ -97,7 +97,7 @@ export function TabStrip({ hasLesson, tools, front }: Props) {
     event.stopPropagation()
   }
   return (
-    <div className="flex h-9 shrink-0 items-stretch border-b border-line bg-page">
+    <div className="flex h-9 shrink-0 items-center pl-2">
       <div
         ref={list}
         role="tablist"
@@ -126,7 +126,7 @@ export function TabStrip({ hasLesson, tools, front }: Props) {
       <div className="flex flex-1 items-center justify-between px-1" hidden={!showsManifest}>
         <button
           type="button"
-          className="icon-btn"
+          className="btn btn-quiet size-7 px-0 text-muted"
           aria-label="New tab"
           title="New tab"
           onClick={() => openNewTab(page)}
@@ -169,11 +169,6 @@ function showTab(page: Page, id: string): void {
   }
 }
 
-const tabClass = (selected: boolean) =>
-  `group flex max-w-44 items-center gap-1 border-r border-line pl-3 text-[13px] outline-offset-[-3px] ${
-    selected ? 'tab-selected bg-surface font-medium' : 'bg-page text-muted hover:bg-hover'
-  }`
-
 /** The tab of the lesson or a tool. It stays in view when the manifests' tabs scroll. */
 function PanelTab({
   panel,
@@ -193,7 +188,7 @@ function PanelTab({
       aria-selected={selected}
       aria-controls={`${panel}-content`}
       tabIndex={selected ? 0 : -1}
-      className={`shrink-0 pr-3 ${tabClass(selected)}`}
+      className="tab shrink-0"
       onClick={() => raisePanel(page, panel)}
       data-testid={`${panel}-tab`}
     >
@@ -219,7 +214,7 @@ function labelOf(page: Page, name: string, tabs: readonly Tab[]): string {
 }
 
 /** In pixels: a tab's font size, the width of all but its label, and its least width. */
-const [TAB_TEXT_SIZE, TAB_CHROME_WIDTH, TAB_WIDTH_MIN] = [13, 42, 84]
+const [TAB_TEXT_SIZE, TAB_CHROME_WIDTH, TAB_WIDTH_MIN] = [13, 22, 64]
 
 function TabButton({ id, selected, onShow, onRename, onClose }: TabButtonProps) {
   const page = usePage()
@@ -240,7 +235,7 @@ function TabButton({ id, selected, onShow, onRename, onClose }: TabButtonProps) 
       aria-controls={selected ? TAB_PANEL_ID : undefined}
       tabIndex={selected ? 0 : -1}
       title={isUnpersisted ? `${name} (won't survive a reload)` : name}
-      className={`pr-1 ${tabClass(selected)}`}
+      className="tab group max-w-44"
       style={{ minWidth: Math.max(TAB_WIDTH_MIN, startWidth) }}
       onClick={onShow}
       onDoubleClick={onRename}
@@ -258,7 +253,7 @@ function TabButton({ id, selected, onShow, onRename, onClose }: TabButtonProps) 
       {/* The close icon is for the pointer only. Keyboard users close a tab with Delete or the tab menu. */}
       <span
         aria-hidden
-        className="invisible grid size-5 shrink-0 place-items-center rounded group-hover:visible hover:bg-hover any-pointer-coarse:group-aria-selected:visible"
+        className="-mr-1.5 hidden size-5 shrink-0 place-items-center rounded group-aria-selected:grid hover:bg-hover"
         onClick={(event) => {
           event.stopPropagation()
           onClose()

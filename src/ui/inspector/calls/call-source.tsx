@@ -24,12 +24,7 @@ export function CallSource({ edge: { call, origin } }: { readonly edge: GraphEdg
         <code className="w-full rounded-lg bg-stage px-2.5 py-1.5 font-mono text-xs">{line}</code>
       )}
       {source.type === 'demo' && (
-        <a
-          className="font-medium text-accent underline"
-          href={source.url}
-          target="_blank"
-          rel="noreferrer"
-        >
+        <a className="link" href={source.url} target="_blank" rel="noreferrer">
           The demo's source code
         </a>
       )}

@@ -150,11 +150,7 @@ function TabLink({ subject, tab, label }: TabLinkProps) {
     select(page, subject)
   }
   return (
-    <button
-      type="button"
-      className="rounded font-medium text-accent underline-offset-2 hover:underline"
-      onClick={open}
-    >
+    <button type="button" className="link" onClick={open}>
       {label}
     </button>
   )

@@ -40,12 +40,12 @@ export function EtcdMembers() {
     <Section title="Members">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a wide table must be scrollable by keyboard */}
       <section className="overflow-x-auto" aria-label="etcd members" tabIndex={0}>
-        <table className="w-full text-xs whitespace-nowrap tabular-nums" data-testid="etcd-members">
+        <table className="data-table text-xs whitespace-nowrap" data-testid="etcd-members">
           <thead>
             <tr>
               <td />
               {members.map(({ machine }) => (
-                <th key={machine} scope="col" className="pl-2 text-right">
+                <th key={machine} scope="col" className="pr-0 pl-2 text-right">
                   <SubjectLink subject={componentSubject(machine, 'etcd')}>{machine}</SubjectLink>
                 </th>
               ))}
@@ -87,12 +87,12 @@ interface RowProps {
 
 function Row({ label, members, cell }: RowProps) {
   return (
-    <tr className="border-t border-line">
-      <th scope="row" className="py-0.5 text-left font-normal text-muted">
+    <tr>
+      <th scope="row" className="text-muted">
         {label}
       </th>
       {members.map(({ machine }, index) => (
-        <td key={machine} className="pl-2 text-right">
+        <td key={machine} className="pr-0 pl-2 text-right">
           {cell(index)}
         </td>
       ))}

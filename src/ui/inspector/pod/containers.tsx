@@ -132,7 +132,7 @@ function ProgramSource({ source, pod, container }: SourceProps) {
           : 'This image does what you said it does.'}{' '}
         <button
           type="button"
-          className="rounded font-medium text-accent underline-offset-2 hover:underline"
+          className="link"
           onClick={() => void openDescribeImageDialog(session, pod, container)}
         >
           {isGuess ? 'Describe this image…' : 'Change description…'}

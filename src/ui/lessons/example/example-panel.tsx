@@ -139,7 +139,7 @@ function LessonLink({ open }: Pick<Props, 'open'>) {
   }
   return (
     <a
-      className="example-link"
+      className="link text-xs"
       href={`${isPlayer ? './' : ''}#lesson=${lesson.id}`}
       target={isPlayer ? '_blank' : undefined}
       onClick={openWithWayBack}

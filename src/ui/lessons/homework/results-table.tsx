@@ -12,8 +12,6 @@ import { labelRuns } from './run-labels'
 import { OUTCOME_WORDS, OutcomeIcon } from './step-outcome'
 import { openStudentRun } from './student-run'
 
-const CELL = 'px-2 py-1.5 align-top'
-
 const STATUS_MARKS = {
   verified: { Icon: Check, color: 'text-green' },
   'not verified': { Icon: X, color: 'text-red' },
@@ -26,17 +24,17 @@ export function ResultsTable({ rows }: { readonly rows: readonly ResultRow[] }) 
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table
     <section aria-label="Results" tabIndex={0} className="-mx-2 max-h-[60vh] overflow-auto">
-      <table className="w-full min-w-3xl text-left text-[13px] tabular-nums">
-        <thead className="sticky top-0 bg-surface whitespace-nowrap [&_th]:font-semibold">
+      <table className="data-table min-w-3xl text-[13px]">
+        <thead className="sticky top-0 bg-surface whitespace-nowrap">
           <tr>
-            <th className={`${CELL} w-1/5`}>Name</th>
-            <th className={CELL}>Replay</th>
-            <th className={CELL}>{isExam ? 'Score' : 'Steps done'}</th>
-            <th className={CELL}>{isExam ? 'Points' : 'Failed requests'}</th>
-            <th className={CELL}>{isExam ? 'By topic' : <>Predictions {selfReported}</>}</th>
-            <th className={CELL}>{isExam ? 'Cluster time' : <>Hints {selfReported}</>}</th>
-            {isExam && <th className={CELL}>Attempt {selfReported}</th>}
-            <th className={CELL}>Run</th>
+            <th className="w-1/5">Name</th>
+            <th>Replay</th>
+            <th>{isExam ? 'Score' : 'Steps done'}</th>
+            <th>{isExam ? 'Points' : 'Failed requests'}</th>
+            <th>{isExam ? 'By topic' : <>Predictions {selfReported}</>}</th>
+            <th>{isExam ? 'Cluster time' : <>Hints {selfReported}</>}</th>
+            {isExam && <th>Attempt {selfReported}</th>}
+            <th>Run</th>
           </tr>
         </thead>
         <tbody>
@@ -54,12 +52,12 @@ function Row({ row, isExam }: { readonly row: ResultRow; readonly isExam: boolea
   const { name, fileName, status, reason, scores, notes, runs } = row
   const { Icon, color } = STATUS_MARKS[status]
   return (
-    <tr className="border-t border-line" data-testid="result" data-verified={scores !== undefined}>
-      <th scope="row" className={`${CELL} font-normal wrap-anywhere`}>
+    <tr data-testid="result" data-verified={scores !== undefined}>
+      <th scope="row" className="wrap-anywhere">
         <bdi className="block font-medium">{name}</bdi>
         <bdi className="block text-xs text-muted">{fileName}</bdi>
       </th>
-      <td className={`${CELL} wrap-anywhere`} colSpan={scores ? 1 : isExam ? 7 : 6}>
+      <td className="wrap-anywhere" colSpan={scores ? 1 : isExam ? 7 : 6}>
         <p className={`flex items-center gap-1 font-medium ${color}`}>
           <Icon size={15} aria-hidden /> {capitalize(status)}
         </p>
@@ -71,7 +69,7 @@ function Row({ row, isExam }: { readonly row: ResultRow; readonly isExam: boolea
       {scores && (scores.exam ? <ExamCells exam={scores.exam} /> : <ScoreCells scores={scores} />)}
       {scores && isExam && <AttemptCell attempt={scores.attempt} />}
       {scores && (
-        <td className={`${CELL} space-y-1`}>
+        <td className="space-y-1">
           {labelRuns(runs).map(({ run, label }) => (
             <Button
               key={label}
@@ -92,7 +90,7 @@ function ScoreCells({ scores }: { readonly scores: Scores }) {
   const { steps, stepsDone, failedRequests, predictionsRight, predictionsMade, hintsUsed } = scores
   return (
     <>
-      <td className={CELL}>
+      <td>
         {stepsDone} of {steps.length}
         <span className="mt-0.5 flex flex-wrap gap-0.5">
           {steps.map((outcome, step) => {
@@ -105,11 +103,11 @@ function ScoreCells({ scores }: { readonly scores: Scores }) {
           })}
         </span>
       </td>
-      <td className={CELL}>{failedRequests ?? 'No traffic'}</td>
-      <td className={`${CELL} whitespace-nowrap`}>
+      <td>{failedRequests ?? 'No traffic'}</td>
+      <td className="whitespace-nowrap">
         {predictionsMade === 0 ? 'None' : `${predictionsRight} of ${predictionsMade} right`}
       </td>
-      <td className={CELL}>{hintsUsed}</td>
+      <td>{hintsUsed}</td>
     </>
   )
 }
@@ -117,21 +115,21 @@ function ScoreCells({ scores }: { readonly scores: Scores }) {
 function ExamCells({ exam }: { readonly exam: VerifiedExam }) {
   return (
     <>
-      <td className={`${CELL} font-medium`}>{percentOf(exam)}%</td>
-      <td className={CELL}>{formatScore(exam)}</td>
-      <td className={CELL}>
+      <td className="font-medium">{percentOf(exam)}%</td>
+      <td>{formatScore(exam)}</td>
+      <td>
         {exam.topics.map(({ topic, points, pointsMax }) => (
           <p key={topic}>{`${topic}: ${points} of ${pointsMax}`}</p>
         ))}
       </td>
-      <td className={CELL}>{durationText(exam.duration)}</td>
+      <td>{durationText(exam.duration)}</td>
     </>
   )
 }
 
 function AttemptCell({ attempt }: { readonly attempt: AttemptReport | undefined }) {
   return (
-    <td className={CELL}>
+    <td>
       {attempt?.number ?? 'Not recorded'}
       {attempt?.wereSolutionsShown && <p className="text-amber">Solutions shown before</p>}
     </td>

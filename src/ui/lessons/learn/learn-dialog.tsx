@@ -1,8 +1,8 @@
 import './learn-dialog.css'
-import { ArrowRight, Check, ChevronRight, Timer, Wrench } from 'lucide-react'
+import { ArrowRight, Check, ChevronRight, Play, Timer, Wrench } from 'lucide-react'
 import { useState } from 'react'
 import { flushSync } from 'react-dom'
-import { type CatalogLesson, findLesson } from '../../../lessons/catalog'
+import { type CatalogLesson, findLesson, stories } from '../../../lessons/catalog'
 import { Button } from '../../base/controls/button'
 import { DialogFrame } from '../../base/controls/dialog-frame'
 import { small } from '../../base/window-width'
@@ -53,7 +53,8 @@ export default function LearnDialog() {
         </form>
         <div className="learn-path" hidden={query.trim() !== ''}>
           <div className="learn-courses">
-            <div className="flex flex-wrap gap-2">
+            <div className="flex flex-wrap gap-1.5">
+              <StoriesLink />
               {suggested && <Suggestion lesson={suggested} />}
               {suggested?.id !== ADD_LESSON_ID && <AddLessonButton />}
             </div>
@@ -77,22 +78,26 @@ export default function LearnDialog() {
         <div className="mt-2 flex flex-wrap items-center justify-between gap-2 border-t border-line pt-2">
           <p className="text-xs text-muted">
             Each lesson starts its own cluster. Yours stays in Runs.
-            <br />
-            For an overview, read{' '}
-            <a
-              className="text-accent underline"
-              href="how-kubernetes-works.html"
-              target="_blank"
-              rel="noopener"
-            >
-              How Kubernetes works
-            </a>
-            .
           </p>
           <LearnFileButtons />
         </div>
       </div>
     </DialogFrame>
+  )
+}
+
+/** The stories need no typing, so a beginner watches them first. */
+function StoriesLink() {
+  return (
+    <a
+      className="btn"
+      href="how-kubernetes-works.html"
+      target="_blank"
+      rel="noopener"
+      title="How Kubernetes works, in a new tab"
+    >
+      <Play size={14} aria-hidden /> Watch {stories.length} stories
+    </a>
   )
 }
 
@@ -102,7 +107,7 @@ function Suggestion({ lesson }: { readonly lesson: CatalogLesson }) {
   return (
     <Button
       variant="primary"
-      className="h-9 max-w-full px-3"
+      className="max-w-full"
       data-testid="learn-suggestion"
       // A dialog moves the focus to its main action.
       autoFocus
@@ -124,7 +129,6 @@ function AddLessonButton() {
   if (!lesson || isBegun) return null
   return (
     <Button
-      className="h-9 px-3"
       title="Write your first manifest, from an empty tab."
       data-testid="learn-add-lesson"
       onClick={() => chooseLesson(page, lesson)}
@@ -157,7 +161,7 @@ function CourseRow({ course, isExpanded, onToggle }: CourseRowProps) {
           currentTarget.parentElement?.scrollIntoView({ block: 'nearest' })
         }}
       >
-        <span className="learn-badge" data-done={isDone} aria-hidden>
+        <span className={`step-number size-6 ${isDone ? 'tone-green' : ''}`} aria-hidden>
           {Icon ? <Icon size={13} /> : courses.indexOf(course) + 1}
         </span>
         <span className="grid flex-1 grid-cols-[1fr_auto] items-baseline gap-x-2 text-xs text-muted">

@@ -12,6 +12,8 @@ import type { Page } from '../../session/owners/page'
 import { lessonStore, type OpenLesson, phaseOf, stepOf } from '../../session/teaching/open-lesson'
 import { storyStore } from '../../session/teaching/story-state'
 import { announce } from '../../session/view/announce'
+import { showManifest } from '../../session/view/panel-order'
+import { ADD_LESSON_ID } from '../../session/work/add-menu'
 import { Goals } from '../goals'
 import { answerQuestion, showHint } from '../lesson-actions'
 import { retryStep } from '../opening'
@@ -136,11 +138,15 @@ function SlideHeader({ open }: Props) {
 function SlideBody({ open }: Props) {
   const page = usePage()
   const body = useRef<HTMLDivElement>(null)
+  // This lesson's scripts only imitate Add. The audience sees their new lines in the editor.
+  const teachesAdd = open.source.id === ADD_LESSON_ID
+  useEffect(() => void (teachesAdd && showManifest(page)), [teachesAdd])
+
   // biome-ignore lint/performance/useDomNodeTextContent: `textContent` has no breaks between choices
   useEffect(() => announce(page, body.current?.innerText ?? ''), [])
   return (
     <div ref={body} className="slide-body">
-      {slideOf(open) === 'run' && <SolutionCommands open={open} />}
+      {slideOf(open) === 'run' && !teachesAdd && <SolutionCommands open={open} />}
       <div className="slide-text">
         <SlideText
           open={open}

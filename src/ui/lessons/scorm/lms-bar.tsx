@@ -50,11 +50,7 @@ function LmsBar({ source, lesson, lms }: Props) {
     <div role="status" className={`border-b border-line px-3 py-0.5 text-xs ${tone}`}>
       <span data-testid="lms-status">{message()}</span>{' '}
       {isAway && (
-        <button
-          type="button"
-          className="text-accent underline"
-          onClick={() => openLesson(page, source)}
-        >
+        <button type="button" className="link" onClick={() => openLesson(page, source)}>
           Open assignment
         </button>
       )}

@@ -63,7 +63,7 @@ export function SaveAs(props: { readonly name: string; readonly text: string }) 
         {outcome && outcome.state !== 'failed' && (
           <button
             type="button"
-            className="text-accent underline"
+            className="link"
             onClick={() => openFile(presentOf(run), outcome.path)}
           >
             Open in editor

@@ -9,6 +9,9 @@ const returnedOf = perSession(() => ({ action: 0 }))
 /** How often the user has pressed Apply. An invalid manifest never becomes an action of the engine. */
 export const applyCountStore = sessionStore<number>(() => 0)
 
+/** The text of the tab at the latest press of Apply. */
+export const appliedTextStore = sessionStore<string>(() => '')
+
 /** Records the action that a command, a request or a program has returned. */
 export function noteAction(session: Session, action: ActionId | undefined): void {
   if (action) returnedOf(session).action = action

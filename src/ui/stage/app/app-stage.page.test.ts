@@ -54,7 +54,7 @@ beforeEach(async () => {
 
 it('shows a rollout, loose ends and a dead pod, and stays selected after a reload', async () => {
   expect(textOf('Deployment/web')).toContain('wants 3')
-  expect(page.all('socket', { state: 'full' })).toHaveLength(3)
+  expect([page.pods().length, page.has('socket')]).toEqual([3, false])
   expect(page.get('app-wire', { from: 'Service/web' }).dataset.to).toBe('Deployment/web')
 
   await rollOut('nginx:no-such')

@@ -8,7 +8,7 @@ import { useBlindSpot } from '../../kinds/cluster/visibility'
 import { objectAttribute } from '../../kinds/graph/graph'
 import { imagesOf } from '../../kinds/pod/names'
 import { revisionOf } from '../../kinds/workloads/revisions'
-import { SOCKETS_MAX } from '../../kinds/workloads/sockets'
+
 import { KindIcon } from '../../marks/kind-icon'
 import { toneTextClass } from '../../marks/tone-icon'
 import { useSession } from '../../session/owners/contexts'
@@ -19,7 +19,7 @@ import { PodRow } from '../pods/pod-row'
 import { usePodRate } from '../requests/pod-rate'
 import { StageItem } from '../stage-item'
 import { positionOf } from '../surface/placement'
-import { SOCKET_PITCH_MIN, SocketRow } from '../workloads/socket-row'
+
 import { Stepper, useCounts } from '../workloads/stepper'
 import type { ObjectCard } from './app-map'
 import { CardTitle, roomFor, TITLE_FONT_SIZE, useLiveObject } from './card-parts'
@@ -31,7 +31,7 @@ import { StandInMark, WorkloadFrame } from './workload-frame'
 /** The width of the header's icon, gaps and padding. */
 const CHROME_WIDTH = 52
 const STAND_IN_WIDTH = 20
-const SOCKET_PITCH = 21
+
 const STEPPER_WIDTH = 54
 /** The room that a header with − and + needs beside its title, whatever the number of replicas. */
 const STEPPER_ROOM_MIN = 150
@@ -46,22 +46,15 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
   const blindSpot = useBlindSpot(PODS)
   const wanted = replicas?.wanted ?? 0
   const room = slot.width - CHROME_WIDTH - (node.isStandIn ? STAND_IN_WIDTH : 0)
-  const besideSockets = state.isCount ? '' : state.text
   const textWidth = (text: string) => widthOf(text, 600) * 12
   const besideTitle = room - roomFor(card.title, 600, TITLE_FONT_SIZE)
   const [count] = useCounts(node.subject)
   const hasStepper = count?.field === 'replicas' && besideTitle >= STEPPER_ROOM_MIN
   const wantsWidth = textWidth(`wants ${wanted}`) + 14 + (hasStepper ? STEPPER_WIDTH : 0)
-  const free = besideTitle - wantsWidth - textWidth(besideSockets)
-  const places = Math.min(wanted, SOCKETS_MAX) + 1
-  const socketsWidth = Math.min(free, places * SOCKET_PITCH)
-  const hasSockets = replicas && socketsWidth >= places * SOCKET_PITCH_MIN
-  const text = hasSockets ? besideSockets : state.text
-  const titleWidth =
-    room -
-    textWidth(text) -
-    (hasSockets ? socketsWidth : 0) -
-    (hasSockets || hasStepper ? wantsWidth : 0)
+  const hasWants = hasStepper || (replicas && besideTitle >= wantsWidth + textWidth(state.text))
+  // The pods below show how many are ready, so only a count that falls short is repeated.
+  const text = hasWants && state.isCount && state.tone === 'green' ? '' : state.text
+  const titleWidth = room - textWidth(text) - (hasWants ? wantsWidth : 0)
   const wants = (
     <span className="text-muted">
       wants <b className="text-ink">{wanted}</b>
@@ -78,13 +71,12 @@ export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readon
         <KindIcon kind={node.kind} />
         <CardTitle card={card} width={titleWidth} /> {node.isStandIn && <StandInMark />}
         <span className={`app-state ${toneTextClass[state.tone]}`}>{text}</span>
-        {hasSockets && <SocketRow replicas={replicas} width={socketsWidth} height={SOCKET_PITCH} />}
         {hasStepper ? (
           <Stepper subject={node.subject} count={count} isOnCard>
             {wants}
           </Stepper>
         ) : (
-          hasSockets && wants
+          hasWants && wants
         )}
       </p>
       {items.length === 0 && (

@@ -17,7 +17,7 @@ export function ViewSwitch({ views, names, value, onChange }: Props) {
           <button
             key={view}
             type="button"
-            className="segment"
+            className="tab"
             data-testid="close-up-view"
             data-view={view}
             aria-pressed={view === value}

@@ -70,7 +70,7 @@ function List({ cell }: { readonly cell: Cell }) {
       role="dialog"
       aria-label={`Pods of ${cell.name || 'several owners'}`}
       data-testid="stack-list"
-      className="absolute z-20 flex flex-col rounded-xl border border-line-strong bg-raised shadow-lg"
+      className="absolute z-20 flex flex-col floating"
       style={{
         left: Math.max(MARGIN, left),
         width: WIDTH,

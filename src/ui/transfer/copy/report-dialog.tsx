@@ -64,9 +64,9 @@ function ReplicaTable({ replicas }: { readonly replicas: readonly ReplicaCompari
   const hidden = replicas.length - SHOWN_WORKLOADS_MAX
   return (
     <section data-testid="copy-replicas">
-      <table className="w-full tabular-nums">
+      <table className="data-table">
         <thead>
-          <tr className="text-left *:pb-1 *:font-semibold">
+          <tr>
             <th>Ready replicas</th>
             <th className="w-20">Real</th>
             <th className="w-28">Copy</th>
@@ -76,8 +76,8 @@ function ReplicaTable({ replicas }: { readonly replicas: readonly ReplicaCompari
           {shown.map((workload) => {
             const [name, real, copy] = replicaCells(workload)
             return (
-              <tr key={name} className="border-t border-line *:py-0.5">
-                <td className="pr-3 font-mono text-xs wrap-anywhere">{name}</td>
+              <tr key={name}>
+                <td className="font-mono text-xs wrap-anywhere">{name}</td>
                 <td>{real}</td>
                 <td>
                   {copy} {!workload.isSame && <strong className="text-amber">differs</strong>}
@@ -90,7 +90,7 @@ function ReplicaTable({ replicas }: { readonly replicas: readonly ReplicaCompari
       {hidden > 0 && (
         <button
           type="button"
-          className="text-[13px] text-accent underline"
+          className="link text-[13px]"
           aria-expanded={isExpanded}
           onClick={() => setExpanded(!isExpanded)}
         >

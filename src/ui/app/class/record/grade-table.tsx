@@ -57,8 +57,8 @@ export function GradeTable({ record, showsNames, focused, onChangeRules }: Props
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table
     <section aria-label="Students by lessons" tabIndex={0} className="max-h-[55vh] overflow-auto">
-      <table className="text-left text-[13px] tabular-nums [&_:is(td,th)]:px-2 [&_:is(td,th)]:py-1.5">
-        <thead className="sticky top-0 z-1 bg-surface align-top [&_th]:font-semibold">
+      <table className="data-table w-auto text-[13px]">
+        <thead className="sticky top-0 z-1 bg-surface">
           <tr>
             <th className="sticky left-0 bg-surface">Student</th>
             {lessons.map(({ id, title, rules }) => (
@@ -85,9 +85,9 @@ export function GradeTable({ record, showsNames, focused, onChangeRules }: Props
             ))}
           </tr>
         </thead>
-        <tbody className="align-top whitespace-nowrap">
+        <tbody className="whitespace-nowrap">
           {rows.map((row) => (
-            <tr key={row.id} className="border-t border-line">
+            <tr key={row.id}>
               <th scope="row" className="sticky left-0 bg-surface font-medium">
                 <bdi translate="no">{row.label}</bdi>
                 {showsNames && <span className="block text-xs text-muted">{row.alias}</span>}

@@ -54,7 +54,7 @@ const BOTTOM = 16
 export const THREE_LINES = 58
 export const TWO_LINES = 44
 const ONE_LINE = 24
-export const VISITORS_HEIGHT = 96
+export const VISITORS_HEIGHT = 76
 const FLAT_VISITORS_WIDTH_MIN = 250
 const SIGN_HEIGHT = 20
 /** The height of a sign that has its policy's name on a line of its own. */

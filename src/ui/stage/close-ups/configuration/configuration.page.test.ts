@@ -36,7 +36,9 @@ it("hides a Secret's values until the user asks, and the forecast in an exercise
 
   await page.click(page.within('close-up').role('button', 'Show values'))
   await page.shows(() =>
-    expect(frame().textContent).toMatch(/barley.*DB_password sesame.*URL db:\/\/sesame/),
+    expect(frame().textContent).toMatch(
+      /YmFybGV5 base64 of barley.*DB_password sesame.*URL db:\/\/sesame/,
+    ),
   )
 
   setExercise(page.session.page, 0)

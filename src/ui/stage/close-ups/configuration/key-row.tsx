@@ -1,6 +1,7 @@
 // One key: its value in the API, and a line for each way in which pods have it.
 
 import type { Lookup, Outlook } from '../../../../explain/references/config-holdings'
+import { encodeBase64 } from '../../../../std/base64'
 import { type Bytes, bytesOf } from '../../../../std/bytes'
 import { shortPodName, workloadNameOf } from '../../../kinds/pod/names'
 import { usePodHue } from '../../../kinds/workloads/hues'
@@ -94,7 +95,7 @@ function KeyBox({ group, look, outdated }: Props & { readonly outdated: Bytes | 
   }
   const { source, key } = origin
   const stored = look.lookup(source)
-  const isMasked = isSecretKey(group) && !look.isRevealed
+
   const absence =
     stored === 'missing'
       ? `${look.isAboutSource ? `the ${source.kind} ` : ''}doesn't exist`
@@ -115,9 +116,16 @@ function KeyBox({ group, look, outdated }: Props & { readonly outdated: Bytes | 
         )}
         {value === undefined ? (
           <i>{absence}</i>
+        ) : isSecretKey(group) && look.isRevealed ? (
+          <>
+            <code>{excerpt(encodeBase64(value), undefined)}</code> <small>base64 of</small>{' '}
+            <code>
+              <b>{excerpt(value, outdated)}</b>
+            </code>
+          </>
         ) : (
           <code>
-            <b>{isMasked ? MASK : excerpt(value, outdated)}</b>
+            <b>{isSecretKey(group) ? MASK : excerpt(value, outdated)}</b>
           </code>
         )}
       </span>

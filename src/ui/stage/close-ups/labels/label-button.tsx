@@ -50,7 +50,7 @@ export function LabelButton({ pod, labelKey, isLit }: Props & { readonly isLit: 
         isOpen={isOpen}
         onOpenChange={setOpen}
         placement="top start"
-        className="rounded-xl border border-line bg-raised p-3 shadow-lg"
+        className="floating p-3"
       >
         <Dialog aria-label={name} className="enlarged w-64 outline-none">
           <LabelForm pod={pod} labelKey={labelKey} onChange={change} />

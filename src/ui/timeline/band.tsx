@@ -1,0 +1,88 @@
+// The timeline's thin band, and the labels of one incident above it.
+import { useHistory, useIncidents } from '../kinds/activity/history'
+import { useLab } from '../session/sources/hooks'
+import { type Axis, isSlowBar, usePhaseClock, visitBars } from './lanes'
+import { positionInRange } from './marks'
+import { incidentAt, placePhases } from './phase-labels'
+
+interface Props extends Axis {
+  /** The time under the pointer. Undefined if the pointer is elsewhere. */
+  readonly pointedTime: number | undefined
+}
+
+interface Span {
+  readonly from: number
+  readonly to: number
+}
+
+/** In pixels. A worse state is thicker, so that the color isn't its only sign. */
+const THICKNESS = { calm: 4, warn: 7, bad: 10 }
+const SPAN_WIDTH_MIN = 2
+
+/**
+ * The band is green while visits succeed, amber during an incident or slow visits, and red while
+ * visits fail. A time without visits stays gray, because nothing has measured the app.
+ */
+export function Band({ range, width, pointedTime }: Props) {
+  const phases = useIncidents()?.phases ?? []
+  const now = usePhaseClock(phases)
+  const { bars, barMicros } = visitBars(useHistory(), { range, width })
+  const xOf = (time: number) => Math.min(1, Math.max(0, positionInRange(time, range))) * width
+  // The end moves by whole pixels, to save repaints.
+  const end = useLab((lab) => Math.round(xOf(lab?.time ?? 0)), [range, width])
+
+  const spansOf = (some: typeof bars) => some.map(({ at }) => ({ from: at, to: at + barMicros }))
+  const failed = spansOf(bars.filter((bar) => bar.failed > 0))
+  const slow = spansOf(bars.filter((bar) => isSlowBar(bar, barMicros, phases)))
+  const incidents = phases
+    .filter(({ tone }) => tone !== 'busy')
+    .map(({ from, to = now }) => ({ from, to }))
+  const pathOf = (spans: readonly Span[]) =>
+    spans
+      .filter(({ from, to }) => to >= range.from && from <= range.to)
+      .map(({ from, to }) => {
+        const left = Math.floor(xOf(from))
+        return `M${left} 5H${Math.max(left + SPAN_WIDTH_MIN, Math.min(end, Math.ceil(xOf(to))))}`
+      })
+      .join('')
+
+  const labeled = incidentAt(phases, pointedTime)
+  return (
+    <>
+      <div className="relative h-4 shrink-0 text-xs leading-4 whitespace-nowrap">
+        {placePhases(phases, range, { width, now, labeled }).map(
+          ({ from, to = now, label, tone, text, labelLeft }) => {
+            const hasFailures = failed.some((span) => span.from < to && from < span.to)
+            const color = hasFailures ? 'text-red' : tone === 'busy' ? 'text-muted' : 'text-amber'
+            return (
+              <span
+                key={`${from} ${label}`}
+                className={labelLeft === undefined ? 'sr-only' : `absolute ${color}`}
+                style={{ left: labelLeft }}
+                data-testid="phase"
+              >
+                {text}
+              </span>
+            )
+          },
+        )}
+      </div>
+      <svg className="h-2.5 w-full shrink-0" strokeWidth={THICKNESS.calm} aria-hidden>
+        <path d={`M0 5H${width}`} stroke="var(--grey-soft)" />
+        <path d={`M0 5H${end}`} stroke="var(--line-strong)" />
+        <path d={pathOf(spansOf(bars))} stroke="var(--green-bright)" />
+        <path
+          d={pathOf([...incidents, ...slow])}
+          stroke="var(--amber-bright)"
+          strokeWidth={THICKNESS.warn}
+        />
+        <path
+          d={pathOf(failed)}
+          stroke="var(--red)"
+          strokeWidth={THICKNESS.bad}
+          data-testid="failed-band"
+        />
+      </svg>
+    </>
+  )
+}
