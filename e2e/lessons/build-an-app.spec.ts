@@ -80,6 +80,9 @@ test('a beginner builds an app with Add, and writes its last block', async ({ pa
     await playground.advance('30s')
     await playground.act(card('Service/diary'), 'Open in browser')
     await playground.until(site.getByLabel('Site Title'), { step: '1s' })
+    await expect(lesson.getByRole('group', { name: 'Instructions' })).toBeInViewport({
+      ratio: 0.95,
+    })
     await site.getByLabel('Site Title').fill('Tea')
     await site.getByRole('button', { name: 'Install WordPress' }).click()
     await playground.until(lesson.locator('[data-testid="lesson-goal"][data-met="true"]'))

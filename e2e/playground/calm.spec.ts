@@ -34,6 +34,14 @@ test('no text on the stage collides, is cut or is tiny', async ({ page }) => {
     expect(await axeViolations(page, '[data-testid="graph"]')).toEqual([])
   })
 
+  await test.step('the bottom bar and App', async () => {
+    await expect.poll(() => clutterOn(page, 'bottom-bar')).toEqual([])
+    await page.getByRole('button', { name: 'App', exact: true }).click()
+    await expect(page.getByTestId('app-row').first()).toBeVisible()
+    await expect.poll(() => clutterOn(page)).toEqual([])
+    await page.getByRole('button', { name: 'Machines', exact: true }).click()
+  })
+
   await test.step('rows in two namespaces, without a quorum', async () => {
     await playground.run('kubectl create namespace staging')
     await playground.run('kubectl -n staging create quota small --hard=pods=1')

@@ -46,7 +46,7 @@ function measure(graph: HTMLElement, cardIds: readonly string[]): Measured {
     const clips: Box[] = []
     for (
       let outer = element;
-      !outer.matches('.react-flow, .surface');
+      outer !== graph && !outer.matches('.react-flow, .surface');
       outer = outer.parentElement!
     ) {
       const { overflow, contain } = getComputedStyle(outer)
@@ -76,9 +76,9 @@ const overlap = (a: Box, b: Box): boolean =>
 const isInside = (a: Box, b: Box): boolean =>
   Math.min(a.left - b.left, b.right - a.right, a.top - b.top, b.bottom - a.bottom) >= -TOLERANCE
 
-/** Returns a line for each broken rule. */
-export async function clutterOn(page: Page): Promise<readonly string[]> {
-  const { stage, lines, cards } = await page.getByTestId('graph').evaluate(measure, CARDS)
+/** Returns a line for each rule that is broken in the element with this test id. */
+export async function clutterOn(page: Page, testId = 'graph'): Promise<readonly string[]> {
+  const { stage, lines, cards } = await page.getByTestId(testId).evaluate(measure, CARDS)
   // A card hides a word that doesn't fit by wrapping all of it out of its box.
   const shown = lines.filter(({ box, clips }) =>
     [stage, ...clips].every((one) => overlap(box, one)),

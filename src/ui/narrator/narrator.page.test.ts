@@ -1,3 +1,4 @@
+import { fireEvent } from '@testing-library/react'
 import { afterEach, expect, it, vi } from 'vitest'
 import { reportOutage } from '../../site/outage'
 import { web } from '../../testing/page/manifests'
@@ -178,6 +179,22 @@ it("highlights an action's subjects on a click in presenter mode", async () => {
   expect(rule()).toContain('worker-2')
   await page.click('action-progress')
   expect(rule()).toBeUndefined()
+})
+
+it("colors a workload's name but not the same noun, and outlines what is pointed at", async () => {
+  const page = await renderPage({ spec })
+  const line = 'kubectl create deployment machine --image=nginx --replicas=2'
+  await page.command({ type: 'typeLine', session: 'test', line })
+  await page.advance('20s')
+  await page.click(page.role('button', 'Power off worker-2'))
+  await page.advance('1m')
+  await page.wait(10_000)
+  const narrator = page.get('narrator')
+  expect(textOf(narrator)).toMatch(/In machine, .* the machine returns/)
+  const [name, ...others] = narrator.querySelectorAll('.message-name[data-hue]')
+  expect(others).toEqual([])
+  fireEvent.pointerEnter(name!)
+  expect(narrator.querySelector('style')?.textContent).toContain('deployment')
 })
 
 it('has no label on two buttons after a power cut, with Explain open on a new pod', async () => {

@@ -76,12 +76,7 @@ export function Band({ range, width, pointedTime }: Props) {
           stroke="var(--amber-bright)"
           strokeWidth={THICKNESS.warn}
         />
-        <path
-          d={pathOf(failed)}
-          stroke="var(--red)"
-          strokeWidth={THICKNESS.bad}
-          data-testid="failed-band"
-        />
+        <path d={pathOf(failed)} stroke="var(--red)" strokeWidth={THICKNESS.bad} />
       </svg>
     </>
   )

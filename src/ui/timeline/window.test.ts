@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { windowOf } from './marks'
-import { placePhases } from './phase-labels'
+import { incidentAt, placePhases } from './phase-labels'
 
 it('the visible time range includes the present and extends beyond it', () => {
   expect(windowOf(0)).toEqual({ from: 0, to: 120_000_000 })
@@ -36,4 +36,17 @@ it('the longest phases keep their labels where the timeline is narrow', () => {
     )
   expect(labels(900)).toEqual(['unnoticed 50 s', 'waiting for a, 5 min', 'starting 3 s'])
   expect(labels(260)).toEqual(['unnoticed 50 s', 'waiting for a, 5 min'])
+})
+
+it('only the latest incident, or the one under the pointer, has labels', () => {
+  const phases = [
+    { label: 'electing', tone: 'warn', from: 0, to: 2 },
+    { label: 'unnoticed', tone: 'bad', from: 10, to: 20 },
+    { label: 'starting', tone: 'busy', from: 20, to: 22 },
+    { label: 'updating', tone: 'busy', from: 30, to: 40 },
+  ] as const
+  const labelsAt = (time?: number) => incidentAt(phases, time).map(({ label }) => label)
+  expect(labelsAt()).toEqual(['unnoticed', 'starting'])
+  expect(labelsAt(1)).toEqual(['electing'])
+  expect(labelsAt(35)).toEqual(['updating'])
 })

@@ -108,15 +108,18 @@ function useLeadership(machine: MachineState): Words | undefined {
         machine.power === 'on' && !hasNames && statuses.find(({ state }) => state === 'down')
       if (stopped)
         return { texts: [`${componentCatalog[stopped.name].label} down`, 'Down'], tone: 'red' }
-      const marks = statuses.map((one) =>
-        leaderMark(lab, { machine: machine.id, component: one.name }, one),
-      )
-      return wordsOfMarks(marks.filter((mark) => mark !== undefined))
+      const marks = statuses.flatMap((one) => {
+        const mark = leaderMark(lab, { machine: machine.id, component: one.name }, one)
+        return mark ? { ...mark, isEtcd: one.name === 'etcd' } : []
+      })
+      return wordsOfMarks(marks)
     })
   }, [session, machine, namesQuorum, hasNames])
 }
 
-function wordsOfMarks(marks: readonly LeaderMark[]): Words | undefined {
+function wordsOfMarks(
+  marks: readonly (LeaderMark & { readonly isEtcd: boolean })[],
+): Words | undefined {
   const markOf = (type: LeaderMark['type']) => marks.find((mark) => mark.type === type)
   const left = markOf('expiring')?.left
   if (left)
@@ -124,6 +127,9 @@ function wordsOfMarks(marks: readonly LeaderMark[]): Words | undefined {
       texts: [`Lease expires in ${left}`, `Lease: ${left} left`, `Lease: ${left}`],
       tone: 'amber',
     }
-  if (markOf('new')) return { texts: ['new leader', 'new'], tone: 'blue' }
+  // Two masters can have new leaders at once, so the words say which one.
+  const fresh = markOf('new')
+  if (fresh)
+    return { texts: [fresh.isEtcd ? 'new etcd leader' : 'new Lease holder', 'new'], tone: 'blue' }
   return markOf('former') && { texts: ['was leader'], tone: 'grey' }
 }

@@ -3,6 +3,7 @@ import type { CSSProperties } from 'react'
 import { memo } from 'react'
 import { keyOf } from '../../../api/object'
 import type { Rect } from '../../base/rect'
+import { pixelWidth } from '../../base/text-width'
 import { waitingReasons } from '../../kinds/pod/waiting'
 import { Explanation } from '../../marks/explanation'
 import { useSession } from '../../session/owners/contexts'
@@ -19,6 +20,8 @@ const LINE_HEIGHT = 15
 const GAP = 4
 /** A narrower reason would have a word or two in each line. */
 const REASON_WIDTH_MIN = 90
+/** Wrapped words fill about this share of their lines. */
+const FILLED_SHARE = 0.8
 
 /** The room of the pods that have no node. It says why one of them is pending, or that there are no pods. */
 export const WaitingCard = memo(function WaitingCard() {
@@ -49,14 +52,15 @@ export const WaitingCard = memo(function WaitingCard() {
       {length === 0 && <p className="waiting-text">{emptyText}</p>}
       {length > 0 && hasRoom && (
         <Explanation>
-          <Reason />
+          <Reason room={lines * (waiting.width / m - left) * FILLED_SHARE} />
         </Explanation>
       )}
     </div>
   )
 })
 
-function Reason() {
+/** `room` is the width of all its lines. If that is short, the reasons matter more than their count. */
+function Reason({ room }: { readonly room: number }) {
   const { cluster } = useSession()
   const { views } = useStageContext()
   const selected = uiStore.use((state) =>
@@ -73,7 +77,7 @@ function Reason() {
   )
   return (
     <p className="waiting-text text-amber" title={full} data-testid="waiting-reason">
-      {text}
+      {pixelWidth(text) > room ? text.replace(/\d+\/\d+ nodes are available: /, '') : text}
     </p>
   )
 }

@@ -37,7 +37,11 @@ export function entranceWire(layout: StageLayout, door: Rect, master: Rect): rea
     const { x } = centre(door)
     return [{ x, y: door.y + door.height }, { x, y: top.y }, top, ...rest]
   }
-  return downWire(curtain ? { ...curtain, x: door.x, width: door.width } : door, master, gap)
+  const from = curtain ? { ...curtain, x: door.x, width: door.width } : door
+  // Above the first row of masters, there may be room for the control plane's label.
+  const space = master.y - from.y - from.height
+  const isFirstRow = space > gap && space < gap + master.height
+  return downWire(from, master, isFirstRow ? 2 * space - gap : gap)
 }
 
 /** Routes a wire from a master to a dedicated etcd machine, through the gap between their rows. */

@@ -121,9 +121,7 @@ function QuotaMeter({
   const { text = 'without limits', share = 0 } = tightestUsage(quota) ?? {}
   // The figures are the API's, but the word would point at a challenge's cause.
   const isFull = !spoilersStore.use(hidesExplanations) && share >= 1
-  const forms = isFull
-    ? [`Quota: ${text}, full`, `${text}, full`, 'Quota: full']
-    : [`Quota: ${text}`, text]
+  const forms = isFull ? [`Quota: ${text}, full`, 'Quota: full'] : [`Quota: ${text}`, text]
   return (
     <Item object={quota} data-testid="quota" data-full={isFull ? '' : undefined}>
       {fitText(forms, width - PADDING)}

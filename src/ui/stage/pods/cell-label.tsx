@@ -46,10 +46,10 @@ export function CellLabel({ size, width, height, cubes, name, isSuffix, status }
             size === 'tile' && height >= TALL_TILE ? room * TWO_LINES_FACTOR : room,
           ),
         }
-      : shareLine(name, status, room)
+      : shareLine(name, status, room, cube + GAP)
   return (
     <>
-      <Cubes looks={cubes} size={cube} />
+      {!('hidesCube' in words) && <Cubes looks={cubes} size={cube} />}
       <span className="pod-words">
         <span className="pod-name">
           {isSuffix && size === 'tile' && <span className="text-muted">Pod </span>}
@@ -63,16 +63,23 @@ export function CellLabel({ size, width, height, cubes, name, isSuffix, status }
   )
 }
 
-/** In one line, the name yields its start to a status, and all of its room to trouble. */
-function shareLine(name: string, { texts, tone, isImplied }: Status, room: number) {
+/** In one line, the name yields its start to a status. Trouble takes its room, and then the cube's. */
+function shareLine(
+  name: string,
+  { texts, tone, isImplied }: Status,
+  room: number,
+  cubeRoom: number,
+) {
   const end = Math.min(Math.max(pixelWidth(name), SUFFIX_WIDTH), SUFFIX_WIDTH + 14)
   const beside = (width: number) => firstFitting(texts, room - width - GAP)
   const whole = beside(Math.max(end, pixelWidth(name)))
   const status = isImplied ? undefined : (whole ?? beside(end))
   if (status) return { name: shorten(name, room - pixelWidth(status) - GAP), status }
-  return tone
-    ? { name: '', status: fitText(texts, room) }
-    : { name: shorten(name, room), status: '' }
+  if (!tone) return { name: shorten(name, room), status: '' }
+  const alone = !firstFitting(texts, room) && firstFitting(texts, room + cubeRoom)
+  return alone
+    ? { name: '', status: alone, hidesCube: true }
+    : { name: '', status: fitText(texts, room) }
 }
 
 /** Lets a word such as `CrashLoopBackOff` wrap before a capital. */

@@ -128,7 +128,7 @@ export const WorkloadCard = memo(function WorkloadCard({ chain, rect }: Props) {
 
 /** The height of a line for an owned object, and the width of a revision's label. */
 const OWNED_LINE = 17
-const OWNED_LABEL_WIDTH = 36
+const OWNED_LABEL_WIDTH = 40
 
 function OwnedLine({ chip, width }: { readonly chip: Chip; readonly width: number }) {
   const { replicas, revision, kind } = chip
