@@ -1,5 +1,5 @@
 // A sentence in which a workload's name has its color, and a name outlines its card when pointed at.
-import { useState } from 'react'
+import { Fragment, useState } from 'react'
 import { type KubeObject, keyOf } from '../../api/object'
 import { Unbroken } from '../base/controls/unbroken'
 import { huesOf } from '../kinds/workloads/hues'
@@ -53,14 +53,12 @@ export function NamedText({ text }: { readonly text: string }) {
     else if (typeof last === 'string') parts[parts.length - 1] = last + word
     else parts.push(word)
   }
-  return parts.map((part, index) =>
+  return parts.map((part, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: a part has no identity but its index
-    typeof part === 'string' ? (
-      <Unbroken key={index} text={part} />
-    ) : (
-      <Name key={index} {...part} />
-    ),
-  )
+    <Fragment key={index}>
+      {typeof part === 'string' ? <Unbroken text={part} /> : <Name {...part} />}
+    </Fragment>
+  ))
 }
 
 function Name({ name, subject, hue }: Named) {

@@ -1,4 +1,3 @@
-import { fireEvent } from '@testing-library/react'
 import { afterEach, expect, it, vi } from 'vitest'
 import { reportOutage } from '../../site/outage'
 import { web } from '../../testing/page/manifests'
@@ -193,7 +192,8 @@ it("colors a workload's name but not the same noun, and outlines what is pointed
   expect(textOf(narrator)).toMatch(/In machine, .* the machine returns/)
   const [name, ...others] = narrator.querySelectorAll('.message-name[data-hue]')
   expect(others).toEqual([])
-  fireEvent.pointerEnter(name!)
+  name!.dispatchEvent(new PointerEvent('pointerover', { bubbles: true }))
+  await page.wait()
   expect(narrator.querySelector('style')?.textContent).toContain('deployment')
 })
 

@@ -68,8 +68,8 @@ export function Narrator() {
         )}
       </div>
       {isOpen && first && (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: a long list must scroll by keyboard
         <ul
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: a long list must scroll by keyboard
           tabIndex={0}
           className="message-list floating"
           aria-label="Messages"

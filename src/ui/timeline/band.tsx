@@ -2,8 +2,8 @@
 import { useHistory, useIncidents } from '../kinds/activity/history'
 import { useLab } from '../session/sources/hooks'
 import { type Axis, isSlowBar, usePhaseClock, visitBars } from './lanes'
-import { positionInRange } from './marks'
-import { incidentAt, placePhases } from './phase-labels'
+
+import { incidentAt, pixelOf, placePhases } from './phase-labels'
 
 interface Props extends Axis {
   /** The time under the pointer. Undefined if the pointer is elsewhere. */
@@ -27,9 +27,9 @@ export function Band({ range, width, pointedTime }: Props) {
   const phases = useIncidents()?.phases ?? []
   const now = usePhaseClock(phases)
   const { bars, barMicros } = visitBars(useHistory(), { range, width })
-  const xOf = (time: number) => Math.min(1, Math.max(0, positionInRange(time, range))) * width
+  const xOf = (time: number) => pixelOf(time, range, width)
   // The end moves by whole pixels, to save repaints.
-  const end = useLab((lab) => Math.round(xOf(lab?.time ?? 0)), [range, width])
+  const end = useLab((lab) => Math.round(pixelOf(lab?.time ?? 0, range, width)), [range, width])
 
   const spansOf = (some: typeof bars) => some.map(({ at }) => ({ from: at, to: at + barMicros }))
   const failed = spansOf(bars.filter((bar) => bar.failed > 0))

@@ -18,6 +18,10 @@ const GAP_PX = 10
 const DISTANCE_MAX_PX = 50
 const LABELS_MAX = 20
 
+/** The place of a time on the timeline. A time outside the range is at its nearer end. */
+export const pixelOf = (time: number, range: TimeRange, width: number): number =>
+  Math.min(1, Math.max(0, positionInRange(time, range))) * width
+
 function phaseText({ label, isWait, from, to }: Phase, now: number): string {
   const length = durationText(Math.max(1_000_000, (to ?? now) - from))
   return `${label}${isWait ? ',' : ''} ${length}`
@@ -61,7 +65,6 @@ export function placePhases(
   range: TimeRange,
   { width, now, labeled: wanted = phases }: Placing,
 ): readonly PlacedPhase[] {
-  const xOf = (time: number) => Math.min(1, Math.max(0, positionInRange(time, range))) * width
   const lengthOf = ({ from, to = now }: Phase) => to - from
   const placed = phases
     .filter(({ from, to = now }) => to >= range.from && from <= range.to)
@@ -69,8 +72,8 @@ export function placePhases(
       (phase): PlacedPhase => ({
         ...phase,
         text: phaseText(phase, now),
-        left: xOf(phase.from),
-        right: xOf(phase.to ?? now),
+        left: pixelOf(phase.from, range, width),
+        right: pixelOf(phase.to ?? now, range, width),
       }),
     )
   const labeled = placed
