@@ -78,5 +78,5 @@ it('puts no red cross beside what worked, if an example leaves the problem out',
   await page.press('{PageDown}{PageDown}{PageDown}')
   await page.shows(() => page.get('example-panel', { slide: 'answer' }))
   expect(page.text('result')).toMatch(/were created\.$/)
-  expect(page.select('.narrator > .message-sign').className).toContain('tone-grey')
+  expect(page.select('.narrator-text > .message-sign').className).toContain('text-grey')
 })

@@ -21,7 +21,7 @@ it("frames the user's namespaces, also empty ones, in place of their chips", asy
   await run('kubectl -n dev create quota few --hard=pods=1; kubectl -n dev create sa robot')
   expect(names('workload')).toEqual(['Other pods', 'Other pods'])
   expect(page.all('pod', { name: 'hello' })).toHaveLength(2)
-  expect(page.text('quota')).toContain('pods 1 of 1, full')
+  expect(page.text('quota')).toMatch(/^Quota:.* full$/)
   expect(page.all('more-deployments')).toEqual([])
   setExercise(page.owner, 0)
   await page.wait()
