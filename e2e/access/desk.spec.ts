@@ -34,7 +34,10 @@ function brokenRules(): readonly string[] {
       (one) => one.textContent === card.getAttribute('data-name'),
     ),
   )
-  for (const text of [...names, ...shown('[aria-label="Shells"], .shell-tab .truncate')]) {
+  for (const text of [
+    ...names,
+    ...shown('[aria-label="Shells"], [aria-label="Shells"] .truncate'),
+  ]) {
     if (text.clientWidth > 1 && text.scrollWidth > text.clientWidth + 1)
       broken.push(`${text.textContent} is cut`)
   }

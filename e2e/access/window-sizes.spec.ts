@@ -85,7 +85,7 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
 
   await test.step("presenter mode's bar fits, and its font grows with the window", async () => {
     await playground.act(playground.machine('worker-2'), 'Power off')
-    await expect(page.getByTestId('narrator')).toContainText('worker-2 is off')
+    await expect(page.getByTestId('narrator')).toContainText('lost on worker-2')
     for (const [width, height] of [
       [900, 600],
       [1024, 768],

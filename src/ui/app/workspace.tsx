@@ -71,6 +71,7 @@ export function Workspace({ isAside = false }: { readonly isAside?: boolean }) {
         id={isAside ? undefined : 'editor-panel'}
         className="overflow-hidden"
         {...cell(places.tabs)}
+        data-above-browser={(places.browser && places.browser.x === places.tabs?.x) || undefined}
       >
         {!isAside && <Tabs desk={desk} />}
       </div>
@@ -109,10 +110,7 @@ export function Workspace({ isAside = false }: { readonly isAside?: boolean }) {
         />
       )}
       {/* The browser comes first, because only Shift+Tab leaves a shell. */}
-      <div
-        {...cell(places.browser)}
-        data-browser-below={(places.browser && places.browser.x === places.tabs?.x) || undefined}
-      >
+      <div {...cell(places.browser)}>
         <Lazy what="The browser" fallback={null}>
           {hasBrowser && !isAside && <BrowserPanel isShown={!!places.browser} />}
         </Lazy>

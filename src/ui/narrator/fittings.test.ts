@@ -16,3 +16,9 @@ it("drops the result's sentences first, and a problem's cause last", () => {
   )
   expect(texts.join(' ')).toBe('ABCXY ABXY AXY XY X A')
 })
+
+it('keeps the result, and not a problem that has no cause', () => {
+  const problem = { tone: 'warn', text: 'X.' } as const
+  const all = fittingsOf({ id: 'result', rank: 'result', tone: 'warn', text: 'A.', problem })
+  expect(all.map(({ text, problem }) => text + (problem?.text ?? ''))).toEqual(['A.X.', 'A.'])
+})

@@ -7,6 +7,8 @@ export function fittingsOf(message: Message): readonly Message[] {
   const { problem } = message
   const leads = startsOf(message.detail).map((detail) => ({ ...message, detail }))
   if (!problem) return [message, ...leads]
+  // A problem without a cause, such as “worker-2 is off”, is plain to see on the stage.
+  if (!problem.detail) return [message, ...leads, ...fittingsOf({ ...message, problem: undefined })]
   const brief = { ...message, detail: '' }
   const alone = { ...message, ...problem, sign: problem.tone, problem: undefined }
   const withCause = [problem.detail, ...startsOf(problem.detail).slice(0, -1)]

@@ -52,7 +52,8 @@ export function Band({ range, width, pointedTime }: Props) {
       <div className="relative h-4 shrink-0 text-xs leading-4 whitespace-nowrap">
         {placePhases(phases, range, { width, now, labeled }).map(
           ({ from, to = now, label, tone, text, labelLeft }) => {
-            const hasFailures = failed.some((span) => span.from < to && from < span.to)
+            const middle = (from + to) / 2
+            const hasFailures = failed.some((span) => span.from <= middle && middle < span.to)
             const color = hasFailures ? 'text-red' : tone === 'busy' ? 'text-muted' : 'text-amber'
             return (
               <span

@@ -140,10 +140,10 @@ it('keeps the editor above the terminal of a low window, and moves nothing for a
   const { places } = arrangeDesk(typist)
   expect(places).toMatchObject({
     stage: { width: 698, height: 532 },
-    tabs: { width: 668, height: 352 },
+    tabs: { width: 668, height: 326 },
   })
   expect(arrangeDesk({ ...typist, hasCloseUp: true }).places).toEqual(places)
-  expect(arrangeDesk({ ...typist, shows: all }).places.browser).toMatchObject({ y: 0, height: 352 })
+  expect(arrangeDesk({ ...typist, shows: all }).places.browser).toMatchObject({ y: 0, height: 326 })
 })
 
 it.each([

@@ -21,7 +21,8 @@ export function planRow(input: DeskInput, above: 'stage' | 'tabs'): Row {
   const { width, height, windowHeight, typeScale, own, isBrowserEnlarged } = input
   const key = `${width}x${windowHeight} ${above}${typeScale > 1 ? ' presenter' : ''}`
   const use = isBrowserEnlarged ? 'fullScreen' : input.terminalUse
-  const least = TERMINAL_HEIGHT[typeScale > 1 ? 'presenter' : 'usual'] * typeScale
+  const isBrief = typeScale > 1 || (above === 'tabs' && input.text !== undefined)
+  const least = TERMINAL_HEIGHT[isBrief ? 'brief' : 'usual'] * typeScale
   const usual = Math.max(least, TERMINAL_SHARES[use] * height)
   const dragged = isBrowserEnlarged ? undefined : [own.terminalHeight].find(Number.isFinite)
 

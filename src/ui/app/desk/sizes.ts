@@ -15,8 +15,8 @@ export const EDITOR_WIDTH_MIN = 380
 export const TABS_HEIGHT_MIN = 260
 /** 80 columns of up to 8 px with font hinting, and 56 of presenter mode's type before its zoom. */
 const TERMINAL_WIDTH_MIN = { normal: 668, presenter: 424 } as const
-/** The usual height has ten lines. Presenter mode's is before its zoom. */
-export const TERMINAL_HEIGHT = { min: 96, usual: 206, presenter: 180 } as const
+/** The usual height has ten lines. It is brief below a lesson's text, and in presenter mode. */
+export const TERMINAL_HEIGHT = { min: 96, usual: 206, brief: 180 } as const
 export const BROWSER_WIDTH_MIN = 310
 
 /** The terminal's share of the desk's height. */
