@@ -75,7 +75,7 @@ const pasteAndApply: Use = async (page) => {
   await timeOf(page, '[role="tab"]', 'pasted')
   await timeOf(page, '[data-testid="apply"]:enabled')
   await page.getByTestId('apply').dispatchEvent('click')
-  return { 'first-pasted-pod': await timeOf(page, '[data-testid="pod"]', 'pasted') }
+  return { 'first-pasted-pod': await timeOf(page, '[data-testid="pod"][data-name^="pasted"]') }
 }
 
 const typeCommand: Use = async (page) => {

@@ -15,8 +15,8 @@ interface Props {
   /** One cube, or one for each container. */
   readonly cubes: readonly CubeLook[]
   readonly name: string
-  /** True if `name` is only the random end of a pod's name. */
-  readonly isSuffix?: boolean
+  /** Set if `name` is only the random end of a pod's name. Its start is in the text, but not drawn. */
+  readonly nameStart?: string | undefined
   readonly status: Status
 }
 
@@ -30,7 +30,7 @@ const TALL_TILE = 96
 const TWO_LINES_FACTOR = 1.55
 
 /** The content of any pod's or stack's cell: a cube, a name and one status. */
-export function CellLabel({ size, width, height, cubes, name, isSuffix, status }: Props) {
+export function CellLabel({ size, width, height, cubes, name, nameStart, status }: Props) {
   if (size === 'cube') return <Cubes looks={cubes.slice(0, 1)} size={Math.min(width, height) - 2} />
   const cube = Math.min(
     size === 'tile' ? Math.min(48, height - (height >= TALL_TILE ? 58 : 40)) : height - 5,
@@ -52,8 +52,9 @@ export function CellLabel({ size, width, height, cubes, name, isSuffix, status }
       {!('hidesCube' in words) && <Cubes looks={cubes} size={cube} />}
       <span className="pod-words">
         <span className="pod-name">
-          {isSuffix && size === 'tile' && <span className="text-muted">Pod </span>}
-          {isSuffix ? <code>{words.name}</code> : words.name}
+          {nameStart && size === 'tile' && <span className="text-muted">Pod </span>}
+          {nameStart && <span hidden>{nameStart}</span>}
+          {nameStart ? <code>{words.name}</code> : words.name}
         </span>{' '}
         <span className="pod-status" data-tone={status.tone}>
           {size === 'tile' ? withBreaks(words.status) : words.status}

@@ -84,7 +84,7 @@ export function PodLabel({ entry, isOwnerKnown, prefix = '', load, ...cell }: Pr
       {...cell}
       cubes={cell.size === 'cube' ? [cubeOf(entry.view, isOld(entry))] : cubesOf(entry)}
       name={suffix ?? prefix + shortPodName(entry.pod)}
-      isSuffix={!!suffix}
+      nameStart={suffix ? entry.pod.metadata.name.slice(0, -suffix.length) : undefined}
       status={statusOf(entry, load)}
     />
   )
