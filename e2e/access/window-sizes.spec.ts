@@ -4,6 +4,9 @@ import { choose, Playground, waitForSave } from '../support/page'
 test('the page fits projectors, narrow windows and phones', async ({ page }) => {
   const playground = new Playground(page)
   await playground.open('/', { isFirstVisit: true })
+  // On Auto, the clock would end the wait for a lost pod while the steps look at it.
+  await expect(playground.readyPods('welcome')).toHaveCount(3)
+  await playground.pause()
 
   await test.step('Menu fits into a low window', async () => {
     await page.setViewportSize({ width: 1366, height: 657 })
@@ -114,7 +117,7 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
     const overflow = () =>
       narrator.locator('.narrator-text').evaluate((text) => text.scrollHeight - text.clientHeight)
     const expectFit = async (height: number) => {
-      await expect(narrator).toContainText(/worker-2 is off.*lost on worker-2/)
+      await expect(narrator).toContainText('lost on worker-2')
       await expect.poll(overflow).toBeLessThanOrEqual(2)
       await expect(narrator).toHaveJSProperty('offsetHeight', height)
     }
@@ -122,6 +125,7 @@ test('the page fits projectors, narrow windows and phones', async ({ page }) => 
     await expectFit(54)
     await page.setViewportSize({ width: 1280, height: 720 })
     await expectFit(42)
+    await expect(narrator).toContainText(/worker-2 is off.*lost on worker-2/)
     await page.getByTestId('presenter-toggle').click()
     await expectFit(40)
     await page.getByTestId('leave-presenter').click()

@@ -1,4 +1,4 @@
-// The stage's text keeps the rules K1 to K5 of src/ui/stage/SPEC.md, also when things go wrong.
+// The stage's text keeps the rules of src/ui/stage/SPEC.md, also when things go wrong.
 import { expect, test } from '@playwright/test'
 import { axeViolations } from '../support/axe'
 import { clutterOn } from '../support/clutter'
@@ -62,7 +62,7 @@ test('no text on the stage collides, is cut or is tiny', async ({ page }) => {
       content: `.machine-name { margin-right: -30px } .machine-status { font-size: 6px }
         .pod-words { translate: 120px } .workload-title { translate: -27px }`,
     })
-    const rules = (await clutterOn(page)).map((line) => line.slice(0, 2))
-    expect(new Set(rules)).toEqual(new Set(['K1', 'K2', 'K3', 'K4', 'K5']))
+    const rules = (await clutterOn(page)).map((line) => line.split(':')[0])
+    expect(new Set(rules)).toEqual(new Set(['overlap', 'border', 'cut', 'size', 'side']))
   })
 })

@@ -1,4 +1,4 @@
-// Finds the text on the stage that breaks the rules K1 to K5 of src/ui/stage/SPEC.md.
+// Finds the text on the stage that breaks a rule of src/ui/stage/SPEC.md.
 import type { Page } from '@playwright/test'
 
 interface Box {
@@ -88,11 +88,11 @@ export async function clutterOn(page: Page, testId = 'graph'): Promise<readonly 
     const crossed = cards.filter((card) => overlap(box, card.box) && !isInside(box, card.box))
     const isAtSide = Math.min(box.left - stage.left, stage.right - box.right) < SIDE_MARGIN
     return [
-      ...covered.map((other) => `K1 “${text}” covers “${other.text}”`),
-      ...crossed.map(({ name }) => `K2 “${text}” lies on the border of ${name}`),
-      ...(clips.every((clip) => isInside(box, clip)) ? [] : [`K3 “${text}” is cut`]),
-      ...(size < TYPE_SIZE_MIN ? [`K4 “${text}” has type of ${size.toFixed(1)} px`] : []),
-      ...(isAtSide ? [`K5 “${text}” touches the stage's side`] : []),
+      ...covered.map((other) => `overlap: “${text}” covers “${other.text}”`),
+      ...crossed.map(({ name }) => `border: “${text}” lies on the border of ${name}`),
+      ...(clips.every((clip) => isInside(box, clip)) ? [] : [`cut: “${text}” is cut`]),
+      ...(size < TYPE_SIZE_MIN ? [`size: “${text}” has type of ${size.toFixed(1)} px`] : []),
+      ...(isAtSide ? [`side: “${text}” touches the stage's side`] : []),
     ]
   })
 }
