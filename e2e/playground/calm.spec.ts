@@ -1,5 +1,6 @@
 // The stage's text keeps the rules of src/ui/stage/SPEC.md, also when things go wrong.
 import { expect, test } from '@playwright/test'
+import { selectors } from '../../src/ui/testids'
 import { axeViolations } from '../support/axe'
 import { clutterOn } from '../support/clutter'
 import { Playground } from '../support/page'
@@ -42,6 +43,25 @@ test('no text on the stage collides, is cut or is tiny', async ({ page }) => {
     await page.getByRole('button', { name: 'Machines', exact: true }).click()
   })
 
+  await test.step('the close-ups', async () => {
+    const cards = [
+      playground.readyPods('web').first(),
+      playground.service('web'),
+      ...['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'].map((name) =>
+        page.locator(selectors.component('master-2', name)),
+      ),
+    ]
+    for (const card of cards) {
+      await card.dblclick()
+      await expect(page.locator('.close-up-body')).not.toBeEmpty()
+      await expect.poll(() => clutterOn(page, 'close-up')).toEqual([])
+      await page
+        .getByTestId('close-up')
+        .getByRole('button', { name: /^Close/ })
+        .click()
+    }
+  })
+
   await test.step('rows in two namespaces, without a quorum', async () => {
     await playground.run('kubectl create namespace staging')
     await playground.run('kubectl -n staging create quota small --hard=pods=1')
@@ -65,4 +85,24 @@ test('no text on the stage collides, is cut or is tiny', async ({ page }) => {
     const rules = (await clutterOn(page)).map((line) => line.split(':')[0])
     expect(new Set(rules)).toEqual(new Set(['overlap', 'border', 'cut', 'size', 'side']))
   })
+})
+
+test("no text in a lesson's panel or in the player collides, is cut or is tiny", async ({
+  page,
+}) => {
+  await page.setViewportSize(WINDOWS[0]!)
+  await new Playground(page).goto('/#lesson=quorum')
+  await expect(page.getByTestId('lesson-choice').first()).toBeVisible()
+  await expect.poll(() => clutterOn(page, 'lesson')).toEqual([])
+
+  await page.goto('/player.html#lesson=quorum')
+  for (const size of [
+    { width: 800, height: 450 },
+    { width: 360, height: 560 },
+  ]) {
+    await page.setViewportSize(size)
+    await expect(page.locator(selectors.machine('worker-2'))).toContainText('worker-2')
+    for (const part of ['graph', 'embedded'])
+      await expect.poll(() => clutterOn(page, part)).toEqual([])
+  }
 })

@@ -1,4 +1,4 @@
-// Finds the text on the stage that breaks a rule of src/ui/stage/SPEC.md.
+// Finds the text in a part of the page that breaks a rule of src/ui/stage/SPEC.md.
 import type { Page } from '@playwright/test'
 
 interface Box {
@@ -23,7 +23,17 @@ interface Measured {
   readonly cards: readonly { readonly name: string; readonly box: Box }[]
 }
 
-const CARDS = ['machine', 'pod', 'deployment', 'workload', 'service', 'gate', 'visitors', 'door']
+const CARDS = [
+  'machine',
+  'pod',
+  'deployment',
+  'workload',
+  'service',
+  'gate',
+  'visitors',
+  'door',
+  'app-card',
+]
 /** Boxes that share less than this don't overlap, in pixels. */
 const TOLERANCE = 1.5
 const SIDE_MARGIN = 8
@@ -44,13 +54,15 @@ function measure(graph: HTMLElement, cardIds: readonly string[]): Measured {
     ]
     if (!text || !isShown(element) || element.closest('.react-flow__attribution')) continue
     const clips: Box[] = []
+    const scrollers: Box[] = []
     for (
       let outer = element;
       outer !== graph && !outer.matches('.react-flow, .surface');
       outer = outer.parentElement!
     ) {
       const { overflow, contain } = getComputedStyle(outer)
-      if (overflow !== 'visible' || contain === 'strict') clips.push(boxOf(outer))
+      if (overflow.includes('auto')) scrollers.push(boxOf(outer))
+      else if (overflow !== 'visible' || contain === 'strict') clips.push(boxOf(outer))
     }
     const zoomed = element.closest<HTMLElement>('.stage-card, .pod-cell') ?? graph
     const zoom = zoomed.getBoundingClientRect().width / zoomed.offsetWidth
@@ -59,7 +71,9 @@ function measure(graph: HTMLElement, cardIds: readonly string[]): Measured {
     for (const { left, right, top, bottom, height } of range.getClientRects()) {
       // A line's box has empty room above and below its letters.
       const box = { left, right, top: top + height / 5, bottom: bottom - height / 5 }
-      lines.push({ text, box, size, clips })
+      // The user can scroll to a line that is partly out of view.
+      if (scrollers.every((view) => view.top <= top && bottom <= view.bottom))
+        lines.push({ text, box, size, clips })
     }
   }
   const cards = cardIds

@@ -13,6 +13,7 @@ const UNLAYERED = path.join('editor', 'monaco', 'monaco.css')
 /** It must override utilities such as `outline-none`. */
 const FORCED_COLORS = path.join('base', 'theme', 'forced-colors.css')
 const LAYERED = [
+  /^@layer base, components;$/,
   /^@layer (base|components|components\.shared) \{$/,
   /^@import "[^"]+" layer\(base\);$/,
   /^@import "(\.|@fontsource-variable\/|tailwindcss")/,

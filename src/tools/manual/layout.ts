@@ -46,7 +46,7 @@ export function layOut(page: ManualPage, { index, version, scriptUrl, styleUrl }
 <script type="module" src="${root}${scriptUrl}"></script>
 <header>
   <a id="home" href="${root}index.html"><img src="${root}../kubarium.svg" alt="">Kubarium manual <small>${version}</small></a>
-  <form role="search"><input type="search" aria-label="Search the manual" placeholder="Search" autocomplete="off"></form>
+  <form role="search"><input class="field" type="search" aria-label="Search the manual" placeholder="Search" autocomplete="off"></form>
   <a href="#site-contents">Contents</a>
   <a href="${root}../index.html">Playground</a>
 </header>

@@ -101,6 +101,7 @@ function convert(file: string, text: string, files: Set<string>): ManualPage {
     const { tagName, properties, children } = element
     if (tagName === 'p' && children.some(isAnimation)) makeCollapsible(element)
     // These scroll sideways, which needs the focus.
+    if (tagName === 'table') properties.className = ['data-table']
     if (tagName === 'pre' || tagName === 'table') properties.tabIndex = 0
     if (tagName === 'code') properties.translate = 'no'
   })

@@ -19,7 +19,7 @@ export default function ExamWorkspace() {
   useEffect(() => void loadExamReview().then(() => setIsReviewLoaded(true)), [])
   const editor = awaitedStore.use(({ awaited }) => awaited.length > 0) && (
     <Lazy what="The editor" fallback={null}>
-      <div className="editor-panel h-full">
+      <div className="panel editor-panel">
         <EditorPanel isInFront />
       </div>
     </Lazy>

@@ -66,11 +66,7 @@ export function SettingsDialog() {
           className="grid grid-cols-3 gap-2"
         >
           {THEMES.map(({ id, word, icon: Icon }) => (
-            <Radio
-              key={id}
-              value={id}
-              className="btn h-9 data-[focus-visible]:outline-2 data-[selected]:border-accent data-[selected]:bg-accent-soft data-[selected]:text-accent"
-            >
+            <Radio key={id} value={id} className="btn h-9">
               <Icon size={15} aria-hidden /> {word}
             </Radio>
           ))}

@@ -25,7 +25,7 @@ export function LoginForm({ url, onNavigate }: Props) {
           placeholder={label}
           autoCapitalize="off"
           autoComplete="off"
-          className="h-7 w-0 max-w-48 flex-1 rounded-lg border border-line bg-raised px-2"
+          className="h-7 w-0 max-w-48 flex-1 field px-2"
         />
       ))}
       <Button type="submit" variant="primary" className="h-7">

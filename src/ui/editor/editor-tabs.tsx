@@ -35,7 +35,7 @@ export default function EditorTabs(props: Props) {
     ({ role: 'tabpanel', id: `${panel}-content`, 'aria-labelledby': `${panel}-tab` }) as const
   return (
     <div
-      className="editor-panel enlarged h-full bg-surface"
+      className="panel editor-panel enlarged"
       style={{ '--lesson-width': `${lessonWidth ?? 0}px` } as CSSProperties}
       data-two-columns={isLessonBeside || undefined}
     >

@@ -159,7 +159,7 @@ function Option({ id, active, children, onChoose }: OptionProps) {
       role="option"
       aria-selected={active}
       tabIndex={-1}
-      className="search-option"
+      className="option search-option"
       data-testid="found"
       // Keep the focus in the input, because a blur would close the list before the click.
       onMouseDown={(event) => event.preventDefault()}

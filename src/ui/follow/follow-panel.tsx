@@ -28,7 +28,7 @@ export default function FollowPanel() {
   return (
     <section
       aria-label="Explain"
-      className="follow-panel"
+      className="panel follow-panel"
       data-testid="follow"
       data-question={question}
       data-position={position}

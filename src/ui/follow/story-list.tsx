@@ -56,7 +56,7 @@ function Row({ row, index, previous, position }: RowProps) {
   return (
     <li
       ref={isAnchor ? scrollIntoView : undefined}
-      className="follow-row"
+      className="option follow-row"
       data-anchor={isAnchor}
       data-current={isCurrent}
       data-ahead={index > position}
@@ -101,7 +101,7 @@ function End({ index, isPresent }: EndProps) {
   const isOver = isPresent && hasLastRow(end)
   const isPending = !isOver && waitingSince !== undefined
   return (
-    <li className="follow-row" data-current={isCurrent} data-ahead={!isCurrent || !isOver}>
+    <li className="option follow-row" data-current={isCurrent} data-ahead={!isCurrent || !isOver}>
       <button
         type="button"
         className="follow-sentence"

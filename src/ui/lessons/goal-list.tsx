@@ -14,7 +14,11 @@ export function GoalList({ open }: { readonly open: OpenLesson }) {
         ({ message }, index) =>
           !isDone &&
           status.mistakes[index]?.holds && (
-            <p key={message.line} className="lesson-mistake" data-testid="lesson-mistake">
+            <p
+              key={message.line}
+              className="callout tone-amber lesson-mistake"
+              data-testid="lesson-mistake"
+            >
               <TriangleAlert size={15} aria-hidden />
               <span>
                 <InlineText inlines={message.sentence} />

@@ -25,7 +25,7 @@ export function Goals({ open, isAboveEditor }: Props) {
   const isDone = phaseOf(open) === 'done'
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the goals
-    <div className="lesson-goals" tabIndex={0}>
+    <div className="lesson-goals scrolling" tabIndex={0}>
       <GoalList open={open} />
       {!isDone && <WaitLine open={open} />}
       {isDone && isAboveEditor && (

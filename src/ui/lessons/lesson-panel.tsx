@@ -25,7 +25,7 @@ export default function LessonPanel({ showsGoalsOnly, repeatsTask }: Props) {
   const hasGoals = shown && phase !== 'question'
   return (
     <section
-      className="lesson-panel"
+      className="panel lesson-panel"
       aria-label="Lesson"
       data-testid="lesson"
       data-id={shown?.source.id}

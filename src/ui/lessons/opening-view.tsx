@@ -35,7 +35,7 @@ export function OpeningFailureView({ failure }: { readonly failure: OpeningFailu
       <div role="alert" className="lesson-section">
         <p>The lesson couldn't be set up. Your cluster hasn't changed.</p>
         {failure.problems.map(({ line, message }) => (
-          <p key={`${line} ${message}`} className="lesson-problem">
+          <p key={`${line} ${message}`} className="callout tone-red lesson-problem">
             <b>Line {line}:</b> {message}
           </p>
         ))}

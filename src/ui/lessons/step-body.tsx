@@ -21,15 +21,20 @@ export function StepBody({ open }: Props) {
   const body = useTaskInView(open.status.step === 0 && phase === 'question')
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys scroll the focused text
-    <div ref={body} className="lesson-body" tabIndex={0}>
+    <div ref={body} className="lesson-body scrolling" tabIndex={0}>
       <Introduction open={open} />
       {phase === 'question' && <Question open={open} />}
       {phase !== 'question' && (
         <>
           <Instructions open={open} />
           {step.hints.slice(0, hintsShown).map((hint, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: hints never change order
-            <Revealed key={index} label="Hint" className="lesson-note" testId="lesson-hint">
+            <Revealed
+              // biome-ignore lint/suspicious/noArrayIndexKey: hints never change order
+              key={index}
+              label="Hint"
+              className="callout tone-grey block text-ink"
+              testId="lesson-hint"
+            >
               <h4 className="lesson-label">
                 Hint {index + 1} of {step.hints.length}
               </h4>
@@ -58,7 +63,7 @@ export function TaskReminder({ open }: Props) {
   if (phase === 'done' || prose.length === 0) return null
   return (
     <section
-      className="lesson-body min-h-12 flex-auto py-1.5 text-[13px]"
+      className="lesson-body scrolling min-h-12 flex-auto py-1.5 text-[13px]"
       aria-label="Task"
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the arrow keys scroll the focused text
       tabIndex={0}

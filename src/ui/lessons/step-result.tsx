@@ -74,7 +74,11 @@ function Outcome({ open }: Props) {
   const isRight = predicted !== undefined && happened.includes(predicted)
   const Icon = isRight ? Check : Lightbulb
   return (
-    <div className="lesson-outcome" data-testid="lesson-outcome" data-right={isRight}>
+    <div
+      className={`callout lesson-outcome ${isRight ? 'tone-green' : 'tone-blue'}`}
+      data-testid="lesson-outcome"
+      data-right={isRight}
+    >
       <Icon size={15} aria-hidden />
       <div>
         {predicted && (

@@ -10,7 +10,7 @@ interface Props {
 /** Stands in for the result and Why while a prediction isn't judged. */
 export function Unjudged({ verdict, onRetry }: Props) {
   return (
-    <div className="lesson-outcome" role="status" data-testid="lesson-unjudged">
+    <div className="callout lesson-outcome tone-blue" role="status" data-testid="lesson-unjudged">
       <FlaskConical size="1.1em" aria-hidden />
       {verdict.type === 'differed' ? (
         <div className="grid justify-items-start gap-1.5">

@@ -18,7 +18,7 @@ export function PlayerStage({ children }: { readonly children: ReactNode }) {
     click.current = { x: clientX, y: clientY }
   }
   return (
-    <div className="player-stage stage-panel" onClickCapture={recordClick}>
+    <div className="panel player-stage stage-panel" onClickCapture={recordClick}>
       <Suspense>{children}</Suspense>
       <ErrorBoundary what="A menu or dialog">
         <Suspense>{isNeeded && <PlayerOverlays click={click} />}</Suspense>

@@ -45,7 +45,7 @@ function Player({ children }: { readonly children: ReactNode }) {
   useThemeAttribute()
   usePresenterAttribute()
   return (
-    <main className="player">
+    <main className="panel player">
       <ErrorBoundary what="The player">{children}</ErrorBoundary>
       <Announcer />
     </main>

@@ -10,7 +10,7 @@ import { useValue } from '../session/sources/hooks'
 export function TextBox({ children }: { readonly children: ReactNode }) {
   return (
     <section
-      className="player-text"
+      className="player-text scrolling"
       aria-label="Text"
       // biome-ignore lint/a11y/noNoninteractiveTabindex: long text must be scrollable by keyboard
       tabIndex={0}

@@ -96,7 +96,7 @@ function NameForm({ name, onDone }: NameFormProps) {
       }}
     >
       <input
-        className="h-8 min-w-0 flex-1 rounded-lg border border-line bg-raised px-2.5"
+        className="h-8 min-w-0 flex-1 field"
         aria-label="Name of the run"
         placeholder="Example: Lesson 3, before the rollout"
         maxLength={80}

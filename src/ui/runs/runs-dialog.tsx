@@ -87,12 +87,12 @@ export function RunsDialog({ current, onSwitchRun }: Props) {
             file too.
           </p>
         )}
-        <div className="flex flex-wrap gap-2">
-          <Button variant="primary" onClick={() => saveRun(session)}>
-            <Save size={15} aria-hidden /> Save this run…
-          </Button>
+        <div className="flex flex-wrap justify-end gap-2">
           <Button onClick={() => picker.current?.click()}>
             <FolderOpen size={15} aria-hidden /> Open a saved run…
+          </Button>
+          <Button variant="primary" onClick={() => saveRun(session)}>
+            <Save size={15} aria-hidden /> Save this run…
           </Button>
           <input
             ref={picker}

@@ -80,7 +80,7 @@ function renderBranch(page: Page, branch: Branch) {
   const { id, title, detail, marks = [], size, subject, children } = branch
   const textValue = [title, ...marks.map((mark) => mark.word), detail].filter(Boolean).join(', ')
   return (
-    <TreeItem id={id} textValue={textValue} hasChildItems={size > 0} className="tables-row">
+    <TreeItem id={id} textValue={textValue} hasChildItems={size > 0} className="option tables-row">
       <TreeItemContent>
         {({ level, hasChildItems, isExpanded }) => (
           <div className="flex w-full min-w-0 items-center gap-2" style={indent(level)}>

@@ -31,7 +31,7 @@ export function CustomTable({ kinds, options }: Props) {
       <label className="flex items-center gap-2 border-b border-line px-3 py-1.5 text-[13px]">
         <span className="text-muted">Kind</span>
         <select
-          className="min-w-0 rounded-md border border-line bg-raised px-1.5 py-0.5"
+          className="min-w-0 field h-auto px-1.5 py-0.5"
           value={nameOf(kind)}
           onChange={({ target }) => setChosen(target.value)}
         >

@@ -171,7 +171,7 @@ export const DataTable = memo(function DataTable({ table, label, columns, rows, 
 
 function renderRow(page: Page, { id, subject, cells }: RowData) {
   return (
-    <Row id={id} className="tables-row">
+    <Row id={id} className="option tables-row">
       {cells.map(({ text, isVerbatim, mark, sinceMicros }, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: cells are in fixed column order
         <Cell key={index} className="tables-cell">

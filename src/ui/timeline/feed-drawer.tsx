@@ -79,14 +79,14 @@ function FeedBar({ count, follows, onFollow, onCopy }: FeedBarProps) {
     <div className="flex min-h-9 shrink-0 flex-wrap items-center gap-2 px-3 py-1 text-[13px]">
       <input
         type="search"
-        className="h-7 w-56 rounded-lg border border-line bg-raised px-2.5"
+        className="h-7 w-56 field"
         placeholder="Find in events"
         aria-label="Find in events"
         value={text}
         onChange={(event) => filter({ text: event.target.value })}
       />
       <select
-        className="h-7 rounded-lg border border-line bg-raised px-2"
+        className="h-7 field px-2"
         aria-label="Kind of event"
         value={kind ?? ''}
         onChange={(event) => filter({ kind: (event.target.value || undefined) as typeof kind })}

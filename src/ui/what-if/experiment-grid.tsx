@@ -9,6 +9,11 @@ import { reportStore } from './report-state'
 import { watch } from './watch'
 
 const COLUMN_COUNT = 3
+const TONES: { readonly [state in Cell['state']]?: string } = {
+  fails: 'red',
+  suffers: 'amber',
+  survives: 'green',
+}
 
 function resultLabel({ state, text, numbers }: Cell): string {
   if (state === 'waiting') return state
@@ -28,12 +33,13 @@ export function ExperimentGrid({ report }: { readonly report: Report }) {
         data-testid="experiment"
         data-id={id}
         data-state={cell.state}
+        data-tone={TONES[cell.state] ?? 'grey'}
         aria-label={`What if ${title}: ${resultLabel(cell)}`}
         aria-expanded={id === openId}
         onClick={() => setOpenId(id === openId ? undefined : id)}
       >
         {cell.numbers?.map((number) => (
-          <span key={number} className="what-if-number">
+          <span key={number} className="step-number what-if-number">
             {number}
           </span>
         )) ?? cell.text}

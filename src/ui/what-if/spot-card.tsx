@@ -16,12 +16,8 @@ export function SpotCard({ spot, report }: { readonly spot: WeakSpot; readonly r
   const [showsDiff, setShowsDiff] = useState(false)
   const { title, effect, cause, fix, measured, advice } = spotText(spot, report)
   return (
-    <li
-      className="what-if-spot"
-      data-testid="spot"
-      data-state={isSerious(spot) ? 'fails' : 'suffers'}
-    >
-      <span className="what-if-number">{report.weakSpots.indexOf(spot) + 1}</span>
+    <li className="what-if-spot" data-testid="spot" data-tone={isSerious(spot) ? 'red' : 'amber'}>
+      <span className="step-number what-if-number">{report.weakSpots.indexOf(spot) + 1}</span>
       <div>
         <h3 className="text-base font-semibold">{title}</h3>
         <p className="font-medium text-(--tone)">{keepUnits(effect)}</p>

@@ -53,7 +53,7 @@ export function Banner({ session }: Props) {
             {context}
           </strong>
         </p>
-        <p className="attach-mode" data-testid="attach-mode">
+        <p className="chip attach-mode" data-testid="attach-mode">
           <ModeIcon size={13} aria-hidden /> {allowsWrites ? 'Writes allowed' : 'Read-only'}
         </p>
         <p className="attach-details" title={`${server} ${namespaces.join(', ')}`}>

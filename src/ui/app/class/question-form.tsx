@@ -31,7 +31,7 @@ export function QuestionForm({ onBack }: { onBack(): void }) {
           // biome-ignore lint/a11y/noAutofocus: the only field of a form that the user opened
           autoFocus
           rows={6}
-          className="rounded-lg border border-line bg-raised p-2 font-normal"
+          className="field h-auto p-2 font-normal"
           placeholder={'Does the site still respond?\nYes\nNo'}
           onChange={({ target }) => setText(target.value)}
         />

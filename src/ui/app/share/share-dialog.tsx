@@ -77,15 +77,15 @@ export function ShareDialog() {
           Exercise: opens paused, with causes and advice hidden
         </Toggle>
         {uncopied && <UncopiedText text={uncopied} />}
-        <div className="flex flex-wrap gap-2">
-          <Button type="submit" variant="primary">
-            <Link size={15} aria-hidden /> Copy link
-          </Button>
+        <div className="flex flex-wrap justify-end gap-2">
           <Button
             title="Shows the cluster in an article or on a slide"
             onClick={() => share('frame')}
           >
             <Code size={15} aria-hidden /> Copy embed code
+          </Button>
+          <Button type="submit" variant="primary">
+            <Link size={15} aria-hidden /> Copy link
           </Button>
         </div>
       </form>

@@ -5,8 +5,7 @@ import { Label } from 'react-aria-components/Label'
 import { NumberField } from 'react-aria-components/NumberField'
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup'
 
-const INPUT_CLASS =
-  'h-8 w-full min-w-0 rounded-lg border border-line bg-raised px-2.5 text-sm tabular-nums'
+const INPUT_CLASS = 'h-8 w-full min-w-0 field text-sm tabular-nums'
 
 interface NumberInputProps {
   readonly label: string
@@ -112,9 +111,7 @@ export function RadioButtons<T extends string | number>(props: RadioButtonsProps
             key={choice.value}
             value={String(choice.value)}
             autoFocus={autoFocus && choice.value === value}
-            className={({ isSelected, isFocusVisible }) =>
-              `btn ${isSelected ? 'border-accent bg-accent-soft text-accent' : ''} ${isFocusVisible ? 'outline-2 outline-offset-2 outline-accent' : ''}`
-            }
+            className="btn"
           >
             {choice.label}
           </Radio>

@@ -1,8 +1,8 @@
 import { escapeDirectionControls } from '../direction-controls'
 
-/** Renders a sentence with names. A name such as `worker-3` doesn't break, and can't reverse the rest. */
+/** Renders a sentence with names. Neither `worker-3` nor `5 min` breaks, and no name reverses the rest. */
 export function Unbroken({ text }: { readonly text: string }) {
-  const parts = escapeDirectionControls(text).split(/(\S+-\S+)/)
+  const parts = escapeDirectionControls(text).split(/(\S+-\S+|\d+ (?:ms|s|min|h)\b)/)
   return parts.map((part, index) =>
     index % 2 === 0 ? (
       part

@@ -4,7 +4,7 @@ export function UncopiedText({ text }: { readonly text: string }) {
     <label className="grid gap-1">
       <span role="alert">The browser blocked copying. Copy this text instead.</span>
       <input
-        className="w-full rounded-lg border border-line bg-stage px-2 py-1 font-mono text-xs"
+        className="w-full field h-auto px-2 py-1 font-mono text-xs"
         readOnly
         aria-label="Text to copy"
         value={text}

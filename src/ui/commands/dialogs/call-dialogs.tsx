@@ -32,7 +32,7 @@ export function AddCallDialog({ from, to }: Extract<ActionDialog, { kind: 'add-c
       <label className="flex flex-col gap-1">
         <span className="text-[13px] font-medium">Service</span>
         <select
-          className="h-8 w-full rounded-lg border border-line bg-raised px-1.5 text-sm"
+          className="h-8 w-full field px-1.5 text-sm"
           // biome-ignore lint/a11y/noAutofocus: the first field of a dialog that the user opened
           autoFocus
           translate="no"

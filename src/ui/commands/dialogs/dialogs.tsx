@@ -220,7 +220,7 @@ function AddWorkerDialog() {
           <RadioButtons<Owner> label="Machine" value={owner} choices={OWNERS} onChange={setOwner} />
         </div>
       )}
-      <div className="grid grid-cols-2 gap-4">
+      <div className="grid grid-cols-2 items-end gap-4">
         <TextField
           label="CPU"
           hint="such as 4 or 500m"

@@ -64,7 +64,7 @@ function FileDialog({ url, reason, answer }: FileQuestion & Prompt) {
           </span>
           <textarea
             hidden={isArchive}
-            className="h-32 resize-none rounded-lg border border-line-strong bg-surface p-2 font-mono text-[13px]"
+            className="h-32 resize-none field p-2 font-mono text-[13px]"
             spellCheck={false}
             wrap="off"
             value={text}

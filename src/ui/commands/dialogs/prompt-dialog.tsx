@@ -64,7 +64,6 @@ export function PromptDialog({
             <Button
               // A stray Enter or Space must not confirm a loss.
               autoFocus={danger}
-              className="h-9 px-4"
               onClick={close}
             >
               Cancel
@@ -75,7 +74,6 @@ export function PromptDialog({
             // Enter must close a dialog that only informs.
             autoFocus={!onSubmit}
             variant={danger ? 'danger' : 'primary'}
-            className="h-9 px-4"
             disabled={disabled}
             data-testid={submitTestId}
           >

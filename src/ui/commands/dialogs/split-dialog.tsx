@@ -119,9 +119,7 @@ const MachineRow = memo(function MachineRow({ id, side, isFirst, onMove }: RowPr
           key={choice}
           value={choice}
           autoFocus={isFirst && choice === side}
-          className={({ isSelected, isFocusVisible }) =>
-            `btn relative h-7 ${isSelected ? 'border-accent bg-accent-soft font-semibold text-accent' : ''} ${isFocusVisible ? 'outline-2 outline-offset-2 outline-accent' : ''}`
-          }
+          className="btn relative"
         >
           {choice}
         </Radio>

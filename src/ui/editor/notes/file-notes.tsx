@@ -7,7 +7,7 @@ import { useDerived } from '../../session/sources/hooks'
 import { type Draft, editorLinkOf } from '../../session/work/editor-link'
 import { readDrafts } from '../drafts/read-drafts'
 import type { NoteSurface } from '../text/text-editor'
-import { NoteIcon, NoteList } from './note-list'
+import { NoteIcon, NoteList, noteTone } from './note-list'
 import { useLineNotes } from './use-line-notes'
 
 const STATES_BY_SEVERITY = ['stuck', 'waiting', 'unknown', 'ok']
@@ -35,10 +35,11 @@ export function FileNote({ path }: { readonly path: string }) {
   if (!note || (isDirectory && note.state !== 'stuck')) return null
   return (
     <span
-      className="line-note mr-2 ml-auto max-w-1/2 flex-none text-xs"
+      className="chip line-note mr-2 ml-auto max-w-1/2 flex-none text-xs"
       title={note.detail}
       data-testid="file-note"
       data-state={note.state}
+      data-tone={noteTone(note)}
     >
       <NoteIcon {...note} />
       <span>{note.text}</span>

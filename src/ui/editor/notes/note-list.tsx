@@ -25,6 +25,19 @@ const TYPE_ICONS: { readonly [type: string]: typeof X } = {
   warning: TriangleAlert,
 }
 
+const STATE_TONES: { readonly [state in LineNote['state']]?: string } = {
+  ok: 'green',
+  waiting: 'amber',
+  edited: 'accent',
+  stuck: 'red',
+}
+
+export function noteTone({ state, type }: Pick<LineNote, 'state' | 'type'>): string {
+  if (type === 'refusal') return 'red'
+  const tone = STATE_TONES[state] ?? 'grey'
+  return type === 'warning' && ['green', 'grey'].includes(tone) ? 'amber' : tone
+}
+
 export function NoteIcon({ state, type }: Pick<LineNote, 'state' | 'type'>) {
   const Icon = TYPE_ICONS[type] ?? STATE_ICONS[state]
   return <Icon size="1em" strokeWidth={2.5} aria-hidden />
@@ -100,7 +113,7 @@ function Note({ note, isEntry, correction }: NoteProps) {
     >
       <button
         type="button"
-        className="line-note"
+        className="chip line-note"
         tabIndex={isEntry ? 0 : -1}
         aria-label={`Line ${line}: ${text}`}
         aria-describedby={id}
@@ -108,13 +121,14 @@ function Note({ note, isEntry, correction }: NoteProps) {
         data-line={line}
         data-state={state}
         data-type={type}
+        data-tone={noteTone(note)}
         // Safari doesn't focus a button that is pressed.
         onClick={({ currentTarget }) => currentTarget.focus()}
       >
         <NoteIcon {...note} />
         <span>{text}</span>
       </button>
-      <div id={id} className="note-detail" tabIndex={-1}>
+      <div id={id} className="floating note-detail" tabIndex={-1}>
         <b>{type === 'edit' && detail ? `On Apply: ${text}` : text}</b>
         {detail && <p>{detail}</p>}
         {message && !detail?.includes(message) && <q translate="no">{message}</q>}

@@ -12,7 +12,7 @@ import { useSourceOptions, useTargetOptions } from './address-options'
 import { ResponseView } from './response-view'
 import { TrafficView } from './traffic-view'
 
-const FIELD_CLASS = 'h-8 w-full min-w-0 rounded-lg border border-line bg-raised px-2.5 text-[13px]'
+const FIELD_CLASS = 'h-8 w-full min-w-0 field text-[13px]'
 
 /**
  * The "Test a connection" panel. It sends a request from a pod, a machine or outside the cluster,
@@ -46,8 +46,8 @@ export default function ConnectionPanel() {
         />
       </div>
       {isFolded ? <FoldedForm /> : <Form />}
-      <TrafficView />
       <div aria-live="polite">{result && <ResponseView {...result} />}</div>
+      <TrafficView />
     </aside>
   )
 }
@@ -151,7 +151,7 @@ function RateSelect({ value, onChange }: RateProps) {
   return (
     <label className="flex items-center gap-1.5 text-[13px]">
       <select
-        className="h-8 rounded-lg border border-line bg-raised px-1.5 tabular-nums"
+        className="h-8 field px-1.5 tabular-nums"
         value={value}
         onChange={(event) => onChange(Number(event.target.value))}
         aria-label="Requests per second"

@@ -106,7 +106,7 @@ export function Logs({ pod }: { readonly pod: Pod }) {
           <label className="flex items-center gap-1.5">
             Container
             <select
-              className="rounded-md border border-line bg-raised px-1.5 py-0.5"
+              className="field h-auto px-1.5 py-0.5"
               value={container}
               onChange={(event) => setSelectedContainer(event.target.value)}
               data-testid="log-container"
@@ -122,7 +122,7 @@ export function Logs({ pod }: { readonly pod: Pod }) {
         <label className="flex items-center gap-1.5">
           Last
           <select
-            className="rounded-md border border-line bg-raised px-1.5 py-0.5"
+            className="field h-auto px-1.5 py-0.5"
             value={tail}
             onChange={(event) => setTail(Number(event.target.value))}
           >

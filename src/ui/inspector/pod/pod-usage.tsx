@@ -77,7 +77,7 @@ function ContainerUsage({
   readonly isNamed: boolean
 }) {
   return (
-    <table className="w-full table-fixed text-right whitespace-nowrap tabular-nums">
+    <table className="data-table table-fixed text-right whitespace-nowrap">
       <thead className="text-muted">
         <tr className="*:font-normal">
           <th scope="col" className="truncate text-left" title={use.name}>

@@ -46,9 +46,9 @@ export default function ExamReview({ open }: { readonly open: OpenLesson }) {
   if (!tasks) return null
   const score = scoreExam(steps, tasks)
   return (
-    <section className="lesson-panel" aria-label="Exam review" data-step="review">
+    <section className="panel lesson-panel" aria-label="Exam review" data-step="review">
       <LessonHeader open={open} />
-      <div className="lesson-body">
+      <div className="lesson-body scrolling">
         <Revealed label="Score">
           <p>
             <b className="mr-2 text-3xl font-semibold">{percentOf(score)}%</b> {formatScore(score)}
@@ -143,7 +143,7 @@ function TaskReview({ number, task, result, showsSolution }: TaskProps) {
           ))}
         </ul>
         {mistakes.map(({ message }) => (
-          <p key={message.line} className="lesson-mistake text-[13px]">
+          <p key={message.line} className="callout tone-amber lesson-mistake text-[13px]">
             <TriangleAlert size={15} aria-hidden />
             <span>
               <InlineText inlines={message.sentence} />

@@ -60,7 +60,7 @@ export function ExamTasks({ open, sitting, focusInput }: Props) {
         aria-label="Task"
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the task
         tabIndex={0}
-        className="lesson-body gap-2 pt-3"
+        className="lesson-body scrolling gap-2 pt-3"
         aria-describedby="exam-task"
       >
         <p className="-mb-1 text-[13px] text-muted">

@@ -52,7 +52,7 @@ export function ExamplePanel({ open, playback, exit, endLabel, onEdit, isBrief }
   }, [])
   return (
     <section
-      className="example enlarged"
+      className="panel example enlarged"
       aria-label="Example"
       lang={lesson.language}
       data-testid="example-panel"

@@ -92,12 +92,12 @@ export function LinkDialog({ open: { source, lesson, status } }: { readonly open
           </p>
         )}
         {uncopied && <UncopiedText text={uncopied} />}
-        <div className="flex flex-wrap gap-2">
-          <Button variant="primary" onClick={() => copy('link')}>
-            <Link size={15} aria-hidden /> Copy link
-          </Button>
+        <div className="flex flex-wrap justify-end gap-2">
           <Button onClick={() => copy('frame')}>
             <Code size={15} aria-hidden /> Copy embed code
+          </Button>
+          <Button variant="primary" onClick={() => copy('link')}>
+            <Link size={15} aria-hidden /> Copy link
           </Button>
         </div>
       </div>

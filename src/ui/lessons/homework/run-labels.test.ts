@@ -12,6 +12,10 @@ it.each([
     ['Open step 1', 'Open step 3'],
   ],
   [
+    [[skipped(0), skipped(1), skipped(2)], [solved(0)]],
+    ['Open step 1', 'Open step 3'],
+  ],
+  [
     [[begun(0)], [solved(0)]],
     ['Open step 1, run 1', 'Open step 1, run 2'],
   ],

@@ -2,9 +2,9 @@ import { isEarned, type VerifiedStep } from '../../../lessons/results/verify-run
 
 type Steps = readonly Pick<VerifiedStep, 'step' | 'doneAt' | 'isPlayed'>[]
 
-/** The first step that the student solved, or else worked on. The page plays the skipped ones. */
+/** The first step that the student solved, or else worked on. If the page played them all, it is the last. */
 const ownStepOf = (steps: Steps): number =>
-  (steps.find(isEarned) ?? steps.find(({ isPlayed }) => !isPlayed) ?? steps[0])?.step ?? 0
+  (steps.find(isEarned) ?? steps.find(({ isPlayed }) => !isPlayed) ?? steps.at(-1))?.step ?? 0
 
 /** Sorts a result's runs by step, and gives the button of each a label of its own. */
 export function labelRuns<Run extends { readonly steps: Steps }>(

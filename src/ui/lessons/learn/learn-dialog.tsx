@@ -153,7 +153,7 @@ function CourseRow({ course, isExpanded, onToggle }: CourseRowProps) {
     <li className="scroll-my-3">
       <button
         type="button"
-        className="learn-course"
+        className="option learn-course"
         aria-expanded={isExpanded}
         data-testid="learn-course"
         onClick={({ currentTarget }) => {

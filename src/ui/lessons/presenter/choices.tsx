@@ -56,7 +56,7 @@ export function Choices({ open, isWide, onPredict }: Props & { onPredict(choice:
           {votes.isShown && <Tally votes={votes} choice={choice} isWide={isWide} />}
           {isWide && votes.voters === undefined && (
             <input
-              className="slide-count"
+              className="field slide-count"
               inputMode="numeric"
               autoComplete="off"
               placeholder="Votes"

@@ -66,7 +66,7 @@ function PortSelector({ children }: { readonly children: ReactNode }) {
     <span className="inline-flex flex-wrap items-center gap-1.5">
       {children}
       <input
-        className="h-7 w-18 rounded-md border border-line-strong bg-surface px-2 font-mono text-[13px]"
+        className="h-7 w-18 field px-2 font-mono text-[13px]"
         aria-label="Port"
         placeholder="Port"
         inputMode="numeric"

@@ -48,7 +48,7 @@ export function SaveAs(props: { readonly name: string; readonly text: string }) 
         {outcome?.state === 'exists' ? 'Replace' : 'Save as'}
       </Button>
       <input
-        className="h-7 w-full min-w-0 rounded-md border border-line-strong bg-surface px-2 font-mono text-[13px]"
+        className="h-7 w-full min-w-0 field px-2 font-mono text-[13px]"
         aria-label="File name"
         spellCheck={false}
         autoCapitalize="none"

@@ -35,7 +35,7 @@ export default function WorkshopPanel({ isHidden }: { readonly isHidden: boolean
   useEffect(() => void load(run).catch(setFailure), [run])
   return (
     <section
-      className="lesson-panel"
+      className="panel lesson-panel"
       aria-label="Workshop"
       data-testid="workshop"
       data-page={workshop && page + 1}
@@ -89,7 +89,7 @@ function readPage(workshop: Workshop, path: string) {
     if (!(error instanceof OpenError || error instanceof UnshowablePage)) throw error
     return {
       parsed: parsePage(workshop, ''),
-      text: <p className="lesson-problem">{error.message}</p>,
+      text: <p className="callout tone-red lesson-problem">{error.message}</p>,
     }
   }
 }
@@ -142,7 +142,7 @@ function Reader({ run, workshop, page, isHidden }: ReaderProps) {
       <article
         key={page}
         ref={body}
-        className="lesson-body"
+        className="lesson-body scrolling"
         aria-label={title}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
         tabIndex={0}

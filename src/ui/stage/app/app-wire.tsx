@@ -83,7 +83,7 @@ export function AppWire({ data }: EdgeProps<WireEdge>) {
         </g>
       )}
       {noteAt && !rulePart?.label && (
-        <text {...noteAt} className="app-note">
+        <text {...noteAt} className="wire-label app-note">
           {link.note}
         </text>
       )}

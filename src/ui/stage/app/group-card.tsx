@@ -73,7 +73,7 @@ export function GroupCard(props: Props) {
   const { namespace, app } = props.group
   const { attributes, Icon, summary } = useGroupButton(props)
   return (
-    <StageButton {...attributes} className="app-card app-small">
+    <StageButton {...attributes} className="card app-card app-small">
       <Icon size={15} aria-hidden className="kind-icon" />
       <span className="app-lines">
         <span className="app-title">

@@ -47,7 +47,7 @@ export function MachineStrip() {
           <StripMachine key={id} id={id} isSelected={id === selected} onPoint={setPointed} />
         ))}
         {more > 0 && (
-          <li>
+          <li className="card">
             <button type="button" onClick={() => chooseView(page, 'machines')}>
               Show {more} more
             </button>
@@ -73,6 +73,7 @@ function StripMachine({ id, isSelected, onPoint }: Props) {
   const state = physicalState(view) ?? nodeState(view)
   return (
     <li
+      className="card"
       data-testid="strip-machine"
       data-name={id}
       data-listed={listed}
@@ -88,8 +89,12 @@ function StripMachine({ id, isSelected, onPoint }: Props) {
         aria-pressed={isSelected}
         onClick={() => select(page, { kind: 'machine', key: id })}
       >
-        {view.label}
-        {state && <span className={`chip tone-${state.tone}`}>{state.texts[0]}</span>}
+        {view.label}{' '}
+        {state && (
+          <span className="machine-state" data-tone={state.tone}>
+            {state.texts[0]}
+          </span>
+        )}
       </button>
       <PowerButton machine={machine} isInStrip />
     </li>

@@ -55,7 +55,7 @@ export function SmallCard({ card, slot }: { readonly card: ObjectCard; readonly 
     <>
       <StageItem
         {...useCardAttributes(node)}
-        className="app-card app-small"
+        className="card app-card app-small"
         title={description.filter(Boolean).join('\n')}
         data-tone={problem ? 'red' : warning && 'amber'}
       >

@@ -25,6 +25,7 @@ import type { ObjectCard } from './app-map'
 import { CardTitle, roomFor, TITLE_FONT_SIZE, useLiveObject } from './card-parts'
 import type { Size } from './layout/map'
 import { layOutRows, type RowItem } from './layout/pod-rows'
+import { TROUBLE_WORDS } from './trouble'
 import { useWorkload } from './use-workload'
 import { StandInMark, WorkloadFrame } from './workload-frame'
 
@@ -41,7 +42,13 @@ const NODE_AND_RATE_WIDTH = 230
 /** A workload, with its ReplicaSets or Jobs and their pods. */
 export function WorkloadCard({ card, slot }: { readonly card: ObjectCard; readonly slot: Size }) {
   const { node } = card
-  const { object, replicas, rows, state, trouble, label } = useWorkload(card)
+  const { object, replicas, rows, state: ownState, trouble, label } = useWorkload(card)
+  // A cause, such as “image not found”, says more than the trouble's word.
+  const hasCause = !ownState.isCount && ownState.tone === 'red'
+  const state: typeof ownState =
+    trouble && !hasCause
+      ? { text: TROUBLE_WORDS[trouble], tone: trouble === 'down' ? 'red' : 'amber', isCount: false }
+      : ownState
   const { items } = useMemo(() => layOutRows(rows, slot), [rows, slot])
   const blindSpot = useBlindSpot(PODS)
   const wanted = replicas?.wanted ?? 0

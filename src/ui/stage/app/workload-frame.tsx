@@ -20,16 +20,19 @@ interface Props {
   readonly trouble: Trouble | undefined
   /** Whether the content has an item for a pod. A bare pod's item then stands for the card. */
   readonly hasPodItem: boolean
+  /** Whether the trouble is named on the card's edge, because the card has no room for it. */
+  readonly hasBadge?: boolean
   readonly className?: string
   readonly children: ReactNode
 }
 
-export function WorkloadFrame({ node, label, trouble, hasPodItem, className, children }: Props) {
+export function WorkloadFrame(frame: Props) {
+  const { node, label, trouble, hasPodItem, hasBadge, className, children } = frame
   const { subject, ...attributes } = useCardAttributes(node)
   const queue = useWorkloadQueue(node.id)
   const props = {
     ...attributes,
-    className: `app-card ${className ?? ''}`,
+    className: `card app-card ${className ?? ''}`,
     'data-trouble': queue?.isBottleneck ? 'overloaded' : trouble,
   }
   return (
@@ -41,7 +44,11 @@ export function WorkloadFrame({ node, label, trouble, hasPodItem, className, chi
           {children}
         </StageGroup>
       )}
-      {trouble && !queue ? <TroubleBadge trouble={trouble} /> : <WorkloadMark id={node.id} />}
+      {trouble && !queue && hasBadge ? (
+        <TroubleBadge trouble={trouble} />
+      ) : (
+        <WorkloadMark id={node.id} />
+      )}
     </>
   )
 }
@@ -49,7 +56,7 @@ export function WorkloadFrame({ node, label, trouble, hasPodItem, className, chi
 function TroubleBadge({ trouble }: { readonly trouble: Trouble }) {
   const { Icon, title } = TROUBLES[trouble]
   return (
-    <span className="app-trouble" data-trouble={trouble} title={title}>
+    <span className="chip app-trouble" data-trouble={trouble} title={title}>
       <Icon size={12} strokeWidth={2.75} aria-hidden />
       {TROUBLE_WORDS[trouble]}
     </span>

@@ -30,7 +30,7 @@ export const ControlPlaneCard = memo(function ControlPlaneCard() {
   const { apiDoor, magnification } = useStageContext().layout
   return (
     <div
-      className="entrance"
+      className="card entrance"
       data-testid="control-plane"
       data-noun="control plane"
       title={`The control plane ${text}`}

@@ -17,7 +17,7 @@ export const CurtainCard = memo(function CurtainCard() {
   const Icon = isOpen ? EyeOff : Eye
   return (
     <div
-      className="entrance curtain"
+      className="card entrance curtain"
       data-testid="curtain"
       data-noun="control plane"
       data-open={isOpen}

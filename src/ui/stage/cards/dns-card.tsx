@@ -32,7 +32,7 @@ export const DnsCard = memo(function DnsCard({ id: key }: { readonly id: string 
       data-testid="dns"
       data-ready={ready}
       data-state={ready > 0 ? 'ready' : 'empty'}
-      className="service-pill dns-pill"
+      className="card service-pill dns-pill"
     >
       {ready > 0 && off === 0 && <Signpost size={14} aria-hidden />}
       {ready === 0 && <CircleX size={14} aria-hidden className="text-red" />}

@@ -14,7 +14,7 @@ export const ClientCard = memo(function ClientCard({ id }: { readonly id: string
   const side = useSideText(id)
   return (
     <div
-      className="entrance justify-center px-2"
+      className="card entrance justify-center px-2"
       data-testid="you"
       title="Your computer, with this page or kubectl"
     >
@@ -63,7 +63,7 @@ export const BalancerCard = memo(function BalancerCard({ id }: { readonly id: st
       data-power={machine.power}
       data-physical={view.physical}
       data-ready=""
-      className="entrance api-door"
+      className="card entrance api-door"
       title={health || undefined}
     >
       <div className="fitting">

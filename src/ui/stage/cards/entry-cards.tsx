@@ -41,7 +41,7 @@ export default function EntryCards() {
           <Card key={name} rect={rect} isMagnified>
             <StageButton
               id={balancerKey(service)}
-              className="service-pill"
+              className="card service-pill"
               title={`Cloud load balancer ${ip} for Service ${service}. ${healthy} pass its health check.`}
               onClick={() => showDetails(page, providerSubject)}
               data-testid="cloud-balancer"

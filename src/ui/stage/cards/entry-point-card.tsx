@@ -48,7 +48,7 @@ export const EntryPointCard = memo(function EntryPointCard({ path }: { readonly 
       data-object={`${kind}/${name}`}
       data-name={name}
       data-state={address ? 'open' : 'closed'}
-      className="service-pill"
+      className="card service-pill"
     >
       {isDetailed ? (
         <div className="service-detail">

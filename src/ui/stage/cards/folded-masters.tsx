@@ -26,7 +26,7 @@ export function FoldedMasters() {
   return (
     <StageButton
       id="curtain"
-      className="entrance folded-masters nopan"
+      className="card entrance folded-masters nopan"
       aria-expanded={isOpen}
       data-testid="folded-masters"
       data-noun="master"

@@ -99,7 +99,7 @@ function Content({ facts, isAmongWorkers, detail = 1 }: Props & { readonly facts
       data-ready={machine.role === 'etcd' ? '' : view.ready}
       data-etcd-role={etcdRole}
       data-etcd-term={hasMember ? (etcd?.term ?? '') : undefined}
-      className="machine-card"
+      className="card machine-card"
       title={[view.sentence, status?.texts[0], ...barriers, machine.zone && `Zone ${machine.zone}`]
         .filter(Boolean)
         .join('\n')}

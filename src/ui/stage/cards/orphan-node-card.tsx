@@ -18,7 +18,7 @@ export function OrphanNodeCard({ id }: { readonly id: string }) {
       data-testid="orphan-node"
       data-object={`Node/${id}`}
       data-physical="none"
-      className="machine-card"
+      className="card machine-card"
     >
       <div className="machine-head">
         <div className="fitting">

@@ -25,7 +25,7 @@ export const ProviderCard = memo(function ProviderCard() {
       title={`${counts}, ${price}. ${sentence}`}
       data-testid="provider"
       data-api={provider.api}
-      className="entrance provider"
+      className="card entrance provider"
     >
       <Icon size={15} aria-hidden className={`text-${tone}`} />
       <span className="provider-name font-semibold">cloud</span>

@@ -48,7 +48,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
   const problem = useProblem(service, endpoints)
   const isDown = useValue(servicesDownOf(session))?.includes(key)
   const pointing = useShowsRatesOnHover()
-  if (!service) return layout.rows ? <div className="service-pill row-outline" /> : null
+  if (!service) return layout.rows ? <div className="card service-pill row-outline" /> : null
 
   const text = blindSpot ? UNKNOWN_ENDPOINTS : endpointsText(endpoints)
   const ready = endpoints.filter((endpoint) => endpoint.ready).length
@@ -74,7 +74,7 @@ export const ServiceCard = memo(function ServiceCard({ id: key }: { readonly id:
       data-state={blindSpot ? 'unknown' : ready > 0 ? 'ready' : 'empty'}
       data-down={isDown || undefined}
       data-dim={!matchesFilter || undefined}
-      className="service-pill"
+      className="card service-pill"
       title={`${description}\n${key} ${service.spec?.clusterIP ?? ''}`}
     >
       {isDetailed ? (
@@ -110,7 +110,7 @@ function useProblem(service: Service | undefined, endpoints: readonly ServiceEnd
         const machines = cause?.type === 'deadEndpoint' ? (cause.all ?? [cause.machine]) : []
         const ready = endpoints.filter((endpoint) => endpoint.ready)
         const dead = ready.filter(({ node = '' }) => machines.includes(node)).length
-        if (dead > 0) return [`${ready.length} ready, ${dead} lost`, `${dead} lost`]
+        if (dead > 0) return [`${dead} of ${ready.length} lost`, `${dead} lost`]
         const stuck = entry?.via ? undefined : stuckText(entry)
         return stuck ? [stuck] : undefined
       }),

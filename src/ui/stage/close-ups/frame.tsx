@@ -121,7 +121,7 @@ export function CloseUpFrame({ closeUp, place, isBehind, turn }: Props) {
       />
       <section
         ref={frame}
-        className="close-up enlarged"
+        className="card close-up enlarged"
         aria-label={`Close-up: ${title}`}
         tabIndex={-1}
         data-testid="close-up"
@@ -139,7 +139,7 @@ export function CloseUpFrame({ closeUp, place, isBehind, turn }: Props) {
           <h2>{look.title ?? title}</h2>
           <div ref={setSlot} className="close-up-slot" />
           {edited.some((one) => jsonEqual(one, closeUp)) && (
-            <span className="cu-tag cu-edited" data-tone="accent" role="status">
+            <span className="cu-tag flex-none" data-tone="accent" role="status">
               <Pencil aria-hidden />
               Edit not applied
             </span>

@@ -26,7 +26,7 @@ export function ClusterEdge() {
       {isDirect && (
         <Card rect={layout.apiDoor} isMagnified>
           <p
-            className="door"
+            className="card door"
             data-testid="door"
             title="kubectl enters the cluster at the API server's address"
           >

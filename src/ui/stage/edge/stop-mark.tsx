@@ -25,7 +25,7 @@ export default function StopMark({
       <title>{`The request to ${address} stopped at the cluster's edge`}</title>
       <path className="wire wire-cut" d={roundedPath([start, end])} />
       <CutMark {...end} />
-      <text className="edge-stop-text" x={end.x + TEXT_GAP} y={end.y + ABOVE_EDGE}>
+      <text className="wire-label edge-stop-text" x={end.x + TEXT_GAP} y={end.y + ABOVE_EDGE}>
         {text}
       </text>
     </svg>

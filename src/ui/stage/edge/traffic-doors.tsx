@@ -34,7 +34,7 @@ export default function TrafficDoors({ wires }: { readonly wires: readonly Traff
     return (
       <Card key={key} rect={doorRect(layout, card, text)} isMagnified>
         <p
-          className="door"
+          className="card door"
           data-testid="door"
           title={`Requests enter the cluster at: ${all.join(', ')}${where}`}
         >

@@ -15,7 +15,7 @@ export function FoldedTiers() {
       <Card key={role} rect={line}>
         <StageButton
           id={`folded:${role}`}
-          className="entrance folded-tier nopan"
+          className="card entrance folded-tier nopan"
           aria-expanded={false}
           data-testid="folded-tier"
           onClick={() => widenFocus(page, { type: 'machines', role })}

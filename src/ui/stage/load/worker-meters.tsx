@@ -61,7 +61,7 @@ export function WorkerMeters({ facts }: { readonly facts: MachineFacts }) {
       <span className="flex flex-auto items-center gap-1.5">
         {LABELS[fuller]} {!podBlindSpot && <RequestBar shares={shares[fuller]} />}
       </span>
-      {shares[fuller].isFull && <b className="text-amber">full </b>}
+      {shares[fuller].isFull && <b className="text-amber">too full </b>}
       {isBusy && meter('used', used)}
       {!podBlindSpot && meter('requested', requested)}
       {used && !isBusy && meter('used', used)}

@@ -30,7 +30,7 @@ export function MessageLegend({ hidden, onToggle, latest }: Props) {
           <button
             key={kindStyle.kind}
             type="button"
-            className="message-kind"
+            className="chip message-kind"
             aria-pressed={!hidden.includes(kindStyle.kind)}
             title={`${kindStyle.description}. Click to ${hidden.includes(kindStyle.kind) ? 'show' : 'hide'}.`}
             data-kind={kindStyle.kind}
@@ -43,7 +43,7 @@ export function MessageLegend({ hidden, onToggle, latest }: Props) {
       </div>
       <details className="message-latest">
         <summary>Latest</summary>
-        <ul data-testid="latest-messages">
+        <ul className="floating" data-testid="latest-messages">
           {latest.length === 0 && <li>No messages yet. Step forward or slow down time.</li>}
           {latest.map((text, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: the same description can appear twice

@@ -56,7 +56,11 @@ export default function SlowMessages() {
     <div ref={layer} className="message-layer" data-testid="moving-messages" data-seen={seen.count}>
       <DotCanvas nextFrame={nextFrame} />
       {tooltip && (
-        <div className="overview-tip" style={{ left: tooltip.x, top: tooltip.y }} aria-hidden>
+        <div
+          className="floating overview-tip"
+          style={{ left: tooltip.x, top: tooltip.y }}
+          aria-hidden
+        >
           {describeMessage(tooltip.message)}
         </div>
       )}

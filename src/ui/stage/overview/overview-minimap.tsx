@@ -31,7 +31,7 @@ export default function OverviewMinimap() {
   }
   return (
     <div
-      className="stage-minimap"
+      className="floating stage-minimap"
       data-testid="minimap"
       style={{ width, height }}
       onPointerDown={panToPointer}
@@ -63,5 +63,10 @@ function useMinimapCanvas(scene: OverviewScene, view: CanvasView) {
 
 function VisiblePart({ zoom }: { readonly zoom: number }) {
   const rect = useViewportStore(useShallow(visibleRect))
-  return <div className="minimap-seen" style={placedAt(toScreen({ x: 0, y: 0, zoom }, rect))} />
+  return (
+    <div
+      className="stage-mark minimap-seen"
+      style={placedAt(toScreen({ x: 0, y: 0, zoom }, rect))}
+    />
+  )
 }

@@ -142,7 +142,11 @@ export default function Overview({ ref, role }: Props) {
       {outline('selected', selected)}
       {focused && outline('focused', focusId)}
       {isStage && hovered && (
-        <div className="overview-tip" style={{ left: hovered.x, top: hovered.y }} aria-hidden>
+        <div
+          className="floating overview-tip"
+          style={{ left: hovered.x, top: hovered.y }}
+          aria-hidden
+        >
           {describeOverviewItem(scene, hovered.id)}
         </div>
       )}
@@ -155,7 +159,7 @@ const MARK_GAPS = { hovered: 1, selected: 2, focused: 4 }
 
 function Outline({ name, rect }: { readonly name: keyof typeof MARK_GAPS; readonly rect: Rect }) {
   const style = placedAt(inflate(toScreen(useViewport(), rect), MARK_GAPS[name]))
-  return <div className="overview-mark" data-mark={name} style={style} />
+  return <div className="stage-mark overview-mark" data-mark={name} style={style} />
 }
 
 /** Outlines what kubectl has printed. It is one path, because there may be thousands of pods. */

@@ -35,7 +35,7 @@ export function FlowWire({ edge, className = '', children, ...rest }: Props) {
         strokeWidth={strokeWidthOf(flow) * (flow && edge.crowded ? CROWDED_WIDTH_SHARE : 1)}
       />
       {flow && labelAt && !flow.failure && (
-        <text {...labelAt} className="flow-rate">
+        <text {...labelAt} className="wire-label flow-rate">
           {flow.isSlow ? 'slow' : perSecondText(flow.perSecond)}
         </text>
       )}

@@ -90,7 +90,7 @@ export function VisitorsCard({ openStyle, hasSlider }: Props) {
     <div className="visitors-frame nopan" data-open={isOpen || undefined}>
       <fieldset
         {...pointing}
-        className="visitors"
+        className="card visitors"
         style={isOpen ? openStyle : undefined}
         aria-label="Visitors"
         title={explanation}

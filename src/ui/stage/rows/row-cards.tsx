@@ -50,7 +50,7 @@ function Outline({ row: { kind, name }, rect }: { readonly row: PlacedRow; reado
   return (
     <Card rect={rect}>
       <p
-        className="workload row-outline"
+        className="card workload row-outline"
         title={`${kind} ${name}`}
         data-testid="workload"
         data-name={name}

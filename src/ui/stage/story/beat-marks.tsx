@@ -86,10 +86,10 @@ export default function BeatMarks({
         {marks?.targets
           .filter(({ id }) => !id.startsWith('machine:'))
           .map(({ id, rect }) => (
-            <div key={id} className="beat-target" style={positionOf(rect)} />
+            <div key={id} className="stage-mark beat-target" style={positionOf(rect)} />
           ))}
         {marks?.actors.map(({ id, rect }) => (
-          <div key={id} className="story-actor" style={positionOf(rect)} data-actor={id}>
+          <div key={id} className="stage-mark story-actor" style={positionOf(rect)} data-actor={id}>
             <style>{fillRule(id)}</style>
           </div>
         ))}

@@ -81,12 +81,14 @@ function Actor({ number, actorId, actor, route: [start] }: Marks) {
   const side = start && start.x <= actor.x ? 'right' : 'left'
   return (
     <div
-      className="story-actor"
+      className="stage-mark story-actor"
       style={positionOf(actor)}
       data-testid="story-actor"
       data-actor={actorId}
     >
-      <span data-side={side}>{number}</span>
+      <span className="step-number" data-side={side}>
+        {number}
+      </span>
       <style>{fillRule(actorId)}</style>
     </div>
   )

@@ -98,7 +98,7 @@ function Controls({ frame, geometry, subject }: Props & { readonly subject: Subj
     return null
   const style = { left: rect.x + rect.width, top: rect.y + rect.height }
   return (
-    <div className="item-controls nopan" style={style}>
+    <div className="floating item-controls nopan" style={style}>
       {closeUp && (
         <ItemButton subject={subject} label={closeUp.label} onPress={closeUp.run}>
           <ZoomIn size={14} aria-hidden />

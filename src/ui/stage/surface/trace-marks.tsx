@@ -63,14 +63,16 @@ function Marks({
   return [...marksOf(present, geometry)].map(([id, { rect, steps, isFault }]) => (
     <div
       key={id}
-      className="way-mark"
+      className="stage-mark way-mark"
       style={positionOf(inflate(rect, GAP))}
       aria-hidden
       data-testid="way-mark"
       data-stop={id}
       data-fault={isFault}
     >
-      {steps.length > 0 && <span className="way-steps">{steps.at(isFault ? -1 : 0)}</span>}
+      {steps.length > 0 && (
+        <span className="step-number way-steps">{steps.at(isFault ? -1 : 0)}</span>
+      )}
     </div>
   ))
 }

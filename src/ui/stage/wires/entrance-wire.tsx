@@ -148,7 +148,7 @@ function MachineWire(props: MachineWireProps) {
       />
       {isCut && <CutMark x={mark.x} y={mark.y} />}
       {isSlow && !isLatencyOnCard && (
-        <text {...label} className="wire-text">
+        <text {...label} className="wire-label wire-text">
           {latencyText(link.extraLatencyMicros ?? 0)}
         </text>
       )}

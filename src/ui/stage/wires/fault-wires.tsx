@@ -59,7 +59,7 @@ export function FaultWires() {
             {state === 'cut' ? (
               <CutMark x={at.x} y={at.y} />
             ) : (
-              <text x={at.x} y={at.y - 6} className="wire-text" textAnchor="middle">
+              <text x={at.x} y={at.y - 6} className="wire-label wire-text" textAnchor="middle">
                 {latencyText(fault.extraLatencyMicros)}
               </text>
             )}

@@ -87,7 +87,11 @@ export default function ForwardWires() {
         corner &&
         commands.size === 1 &&
         corner.x - start.x >= estimateWidth([...commands][0]!) && (
-          <text x={(start.x + corner.x) / 2} y={start.y} className="forward-wire flow-rate">
+          <text
+            x={(start.x + corner.x) / 2}
+            y={start.y}
+            className="wire-label forward-wire flow-rate"
+          >
             {[...commands]}
           </text>
         )}

@@ -149,7 +149,13 @@ const Wire = memo(
         data-service={pod && edge.from}
       >
         {wire.rule && (
-          <text {...edge.points.at(-1)} dx={-6} dy={5} textAnchor="end" className="wire-note">
+          <text
+            {...edge.points.at(-1)}
+            dx={-6}
+            dy={5}
+            textAnchor="end"
+            className="wire-label wire-note"
+          >
             {wire.rule}
           </text>
         )}

@@ -83,7 +83,7 @@ export const WorkloadCard = memo(function WorkloadCard({ chain, rect }: Props) {
       <StageGroup
         {...chipAttributes(root, hue)}
         aria-label={[labelOf(root), status?.tone && status.texts[0]].filter(Boolean).join('. ')}
-        className="workload"
+        className="card workload"
         data-form={form}
         data-tucked={isTucked || undefined}
       >

@@ -55,7 +55,7 @@ function Experiment({ label, action, choices, testId, run }: ExperimentProps) {
       <label className="grid gap-1 text-[13px] font-medium">
         {label}
         <select
-          className="h-8 max-w-52 rounded-lg border border-line bg-raised px-2 text-sm font-normal"
+          className="h-8 max-w-52 field px-2 text-sm font-normal"
           value={choice}
           onChange={(event) => setChosen(event.target.value)}
         >

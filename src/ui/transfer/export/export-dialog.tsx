@@ -103,6 +103,8 @@ function ExportForm({ documents, changed, ownImages }: Export) {
         <Preview text={text} />
       </div>
       <div className="flex flex-wrap items-center gap-2">
+        <span className="mr-auto text-muted">{formatCount(included.length, 'object')}</span>
+        <ClipboardButton label="Copy" text={text} />
         <Button
           variant="primary"
           disabled={text === ''}
@@ -110,8 +112,6 @@ function ExportForm({ documents, changed, ownImages }: Export) {
         >
           <Download size={15} aria-hidden /> Download
         </Button>
-        <ClipboardButton label="Copy" text={text} />
-        <span className="ml-auto text-muted">{formatCount(included.length, 'object')}</span>
       </div>
     </>
   )

@@ -60,8 +60,8 @@ INSERT INTO wp_posts (post_title, post_content) VALUES ('Hello world!', 'Welcome
 
 const installForm = `<h1>Welcome</h1>
 <form method="post" action="install.php?step=2">
-<label>Site Title <input name="weblog_title"></label>
-<label>Username <input name="user_name"></label>
+<p><label>Site Title <input name="weblog_title"></label></p>
+<p><label>Username <input name="user_name"></label></p>
 <input type="submit" value="Install WordPress">
 </form>`
 

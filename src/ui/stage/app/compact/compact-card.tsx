@@ -54,6 +54,7 @@ export function CompactCard({ card, slot }: { readonly card: ObjectCard; readonl
   const drawn = draw(marks, layout.marks)
   return (
     <WorkloadFrame
+      hasBadge
       node={node}
       label={label}
       trouble={trouble}
@@ -135,7 +136,7 @@ function FoldedMark({ host, mark, rect }: MarkProps) {
   const content = (
     <>
       <KindIcon kind={node.kind} />
-      <span className="app-mark-label">
+      <span className="floating app-mark-label">
         <b translate="no">{title}</b> {[kindLabel(node), detail].filter(Boolean).join(', ')}
       </span>
       {mark.links.map((link) => (

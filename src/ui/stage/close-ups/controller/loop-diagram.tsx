@@ -1,11 +1,13 @@
 import { Check, CornerDownRight, CornerRightUp, EqualNot } from 'lucide-react'
+import type { Pod } from '../../../../api/generated/core-v1'
 import { actorTitle } from '../../../../explain/stories/actors'
 import { Unbroken } from '../../../base/controls/unbroken'
 import { capitalize } from '../../../base/words'
 import type { ComparedState } from '../../../kinds/cluster/reconcilers'
 import { viewsOf } from '../../../kinds/cluster/views'
 import { podView } from '../../../kinds/pod/state'
-import { cubeOf, podToneClass } from '../../../marks/looks'
+import { usePodHue } from '../../../kinds/workloads/hues'
+import { cubeOf } from '../../../marks/looks'
 import { Cube } from '../../../marks/pod-cube'
 import { useSession } from '../../../session/owners/contexts'
 import { useValue } from '../../../session/sources/hooks'
@@ -93,25 +95,27 @@ function Comparison({
   )
 }
 
-function Pods({ pods = [], missingPods = 0 }: ComparedState) {
+function PodIcon({ pod }: { readonly pod: Pod }) {
   const nodeReady = useValue(viewsOf(useSession()).nodeReady)
+  const view = podView(pod, { nodeReady: nodeReady[pod.spec.nodeName ?? ''] })
+  return (
+    <i data-hue={usePodHue(pod)} title={`${pod.metadata.name}: ${view.word}`}>
+      <Cube look={cubeOf(view)} size={16} />
+    </i>
+  )
+}
+
+function Pods({ pods = [], missingPods = 0 }: ComparedState) {
   if (pods.length + missingPods > POD_ICONS_MAX) return missingPods > 0 && `${missingPods} missing`
   return (
     <span className="loop-pods">
-      {pods.map((pod) => {
-        const view = podView(pod, { nodeReady: nodeReady[pod.spec.nodeName ?? ''] })
-        return (
-          <i
-            key={pod.metadata.uid}
-            className={podToneClass(view.state)}
-            title={`${pod.metadata.name}: ${view.word}`}
-          >
-            <Cube look={cubeOf(view)} size={16} />
-          </i>
-        )
-      })}
+      {pods.map((pod) => (
+        <PodIcon key={pod.metadata.uid} pod={pod} />
+      ))}
       {[...Array(missingPods).keys()].map((place) => (
-        <i key={place} title="Missing" />
+        <i key={place} title="Missing">
+          <Cube look="missing" size={16} />
+        </i>
       ))}
     </span>
   )

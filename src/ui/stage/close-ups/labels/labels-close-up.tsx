@@ -66,7 +66,7 @@ export default function LabelsCloseUp({ closeUp }: { readonly closeUp: CloseUp<'
         {toggle}
         {!hides && (
           <input
-            className="cu-labels-input"
+            className="field cu-labels-input"
             aria-label="Try a selector"
             placeholder="Try a selector"
             autoCapitalize="off"

@@ -13,12 +13,15 @@ import { viewsOf } from '../../../kinds/cluster/views'
 import { useBlindSpot } from '../../../kinds/cluster/visibility'
 import { nameParts } from '../../../kinds/pod/names'
 import { offMachinesOf } from '../../../kinds/pod/off'
+import { podView } from '../../../kinds/pod/state'
 import {
   endpointsText,
   type ServiceEndpoint,
   UNKNOWN_ENDPOINTS,
 } from '../../../kinds/service/endpoints'
 import { useHue } from '../../../kinds/workloads/hues'
+import { cubeOf } from '../../../marks/looks'
+import { Cube } from '../../../marks/pod-cube'
 import { ToneIcon } from '../../../marks/tone-icon'
 import { useCapability } from '../../../session/capabilities'
 import { subjectOf } from '../../../session/objects/object-path'
@@ -174,8 +177,11 @@ function PodColumn({ service }: { readonly service: Service }) {
 
 function PodBox({ pod }: { readonly pod: Pod }) {
   const { head, tail } = nameParts(pod)
+  const nodeReady = useValue(viewsOf(useSession()).nodeReady)
+  const view = podView(pod, { nodeReady: nodeReady[pod.spec.nodeName ?? ''] })
   return (
     <Box title={pod.metadata.name}>
+      <Cube look={cubeOf(view)} size={16} />
       <b className="cu-pod-name">
         <span className="truncate">{head}</span>
         {tail}
