@@ -100,8 +100,8 @@ function convert(file: string, text: string, files: Set<string>): ManualPage {
   visit(html, 'element', (element) => {
     const { tagName, properties, children } = element
     if (tagName === 'p' && children.some(isAnimation)) makeCollapsible(element)
-    // These scroll sideways, which needs the focus.
     if (tagName === 'table') properties.className = ['data-table']
+    // These scroll sideways, which needs the focus.
     if (tagName === 'pre' || tagName === 'table') properties.tabIndex = 0
     if (tagName === 'code') properties.translate = 'no'
   })

@@ -32,7 +32,7 @@ export function StepBody({ open }: Props) {
               // biome-ignore lint/suspicious/noArrayIndexKey: hints never change order
               key={index}
               label="Hint"
-              className="callout tone-grey block text-ink"
+              className="callout tone-grey text-ink"
               testId="lesson-hint"
             >
               <h4 className="lesson-label">

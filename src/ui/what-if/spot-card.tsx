@@ -4,13 +4,11 @@ import { diffOf } from '../../what-if/fixes/diff'
 import type { Change, Report, WeakSpot } from '../../what-if/report'
 import { isSerious, spotText } from '../../what-if/text/spot-text'
 import { Button } from '../base/controls/button'
+import { Unbroken } from '../base/controls/unbroken'
 import { DiffView } from '../marks/diff/diff-view'
 import { useRun } from '../session/owners/contexts'
 import { acceptedStore, acceptFix, openChanges } from './accepted-fixes'
 import { WatchButton } from './experiment-grid'
-
-/** Keeps a number on one line with its unit. */
-const keepUnits = (text = '') => text.replace(/(\d) (s|min)\b/g, '$1\u00a0$2')
 
 export function SpotCard({ spot, report }: { readonly spot: WeakSpot; readonly report: Report }) {
   const [showsDiff, setShowsDiff] = useState(false)
@@ -20,15 +18,21 @@ export function SpotCard({ spot, report }: { readonly spot: WeakSpot; readonly r
       <span className="step-number what-if-number">{report.weakSpots.indexOf(spot) + 1}</span>
       <div>
         <h3 className="text-base font-semibold">{title}</h3>
-        <p className="font-medium text-(--tone)">{keepUnits(effect)}</p>
+        <p className="font-medium text-(--tone)">
+          <Unbroken text={effect} />
+        </p>
       </div>
       <WatchButton report={report} row={spot.evidence[0]} />
-      <p className="text-muted">{keepUnits(cause)}</p>
+      <p className="text-muted">
+        <Unbroken text={cause} />
+      </p>
       {spot.fix ? (
         <div className="what-if-fix bg-accent-soft" data-testid="fix">
           <p className="min-w-52 flex-1">
-            <b className="block">{keepUnits(fix)}</b>
-            {keepUnits(measured)} <span className="text-muted">{advice}</span>
+            <b className="block">
+              <Unbroken text={fix} />
+            </b>
+            <Unbroken text={measured} /> <span className="text-muted">{advice}</span>
           </p>
           <div className="flex gap-1 md:flex-col">
             <Button

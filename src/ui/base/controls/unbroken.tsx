@@ -1,7 +1,7 @@
 import { escapeDirectionControls } from '../direction-controls'
 
-/** Renders a sentence with names. Neither `worker-3` nor `5 min` breaks, and no name reverses the rest. */
-export function Unbroken({ text }: { readonly text: string }) {
+/** Keeps a name such as `worker-3`, or a duration, on one line. No name can reverse the sentence. */
+export function Unbroken({ text = '' }: { readonly text: string | undefined }) {
   const parts = escapeDirectionControls(text).split(/(\S+-\S+|\d+ (?:ms|s|min|h)\b)/)
   return parts.map((part, index) =>
     index % 2 === 0 ? (

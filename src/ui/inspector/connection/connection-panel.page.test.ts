@@ -152,6 +152,10 @@ describe('continuous traffic', () => {
     expect(page.get('traffic').dataset.failed).toBe('0')
     await page.click('connection-run')
     expect(page.has('way-mark', { stop: /^pod:/ })).toBe(true)
+    // The traffic's statistics would push the answer out of a low panel.
+    expect(page.get('connection-answer').compareDocumentPosition(page.get('traffic'))).toBe(
+      Node.DOCUMENT_POSITION_FOLLOWING,
+    )
 
     await page.apply(web(2, 'nginx:1.28'))
     await page.advance('40s')

@@ -143,7 +143,7 @@ function TaskReview({ number, task, result, showsSolution }: TaskProps) {
           ))}
         </ul>
         {mistakes.map(({ message }) => (
-          <p key={message.line} className="callout tone-amber lesson-mistake text-[13px]">
+          <p key={message.line} className="callout tone-amber text-[13px]">
             <TriangleAlert size={15} aria-hidden />
             <span>
               <InlineText inlines={message.sentence} />
