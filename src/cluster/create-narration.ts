@@ -48,6 +48,7 @@ function factsOf(cluster: Cluster): ClusterFacts {
     etcd: () => ({ machines: machineStateCache.states(false), ...etcdState(sim, spec) }),
     diagnose: (onlyId) => cluster.diagnose(onlyId),
     phases: () => results.phases.all,
+    outages: () => results.outages,
     podUsage() {
       const pods = sim.machines.flatMap((machine) => runtimeOf(machine)?.stats().pods ?? [])
       return new Map(pods.map((pod) => [`${pod.namespace}/${pod.name}`, pod]))

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../api/object'
 import type { DetachWait } from '../../api/storage/attachments'
 import type { TrafficResponse } from '../../lab/commands/commands'
 import type { Diagnosis } from '../../lab/diagnosis/diagnosis'
-import type { Phase } from '../../lab/inspections/history'
+import type { Outage, Phase } from '../../lab/inspections/history'
 import type { QuorumFacts } from '../../lab/quorum'
 import type { MachineRole, Power } from '../../lab/state'
 import type { Micros } from '../../sim/time'
@@ -51,6 +51,7 @@ export interface ClusterFacts {
   diagnose(onlyId?: string): Diagnosis
   /** Returns the phases of the user's actions. */
   phases(): readonly Phase[]
+  outages(): readonly Outage[]
   /** Returns the usage of the running pods, by `namespace/name`. */
   podUsage(): ReadonlyMap<string, PodStats>
   /** Calls `observe` at exactly `time`. A narrator's timers run later, so they can't read facts. */

@@ -110,7 +110,7 @@ export class Narration {
       return this.#history.inspect(request.workload, now, this.bottlenecks.waitMicros)
     const overloads = this.bottlenecks.phases.map((phase) => ({ ...phase }))
     const phases = [...this.#context.facts.phases(), ...overloads].sort((a, b) => a.from - b.from)
-    return { kind: 'incidents', phases }
+    return { kind: 'incidents', phases, outages: this.#context.facts.outages() }
   }
 
   addVisit(visit: Visit): void {

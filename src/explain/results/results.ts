@@ -6,6 +6,7 @@ import type { LabCommand } from '../../lab/commands/commands'
 import { type Diagnosis, type Entry, entryOf, objectId } from '../../lab/diagnosis/diagnosis'
 import type { Effect } from '../../lab/explanations/effect'
 import type { ActionReport, RefusedWrite } from '../../lab/explanations/result'
+import type { Outage } from '../../lab/inspections/history'
 import type { EdgeStop } from '../../lab/traffic/requests'
 import type { ActionId } from '../../sim/actions'
 import type { CauseStep } from '../../sim/causes'
@@ -27,6 +28,7 @@ import { denialsOf } from './denials'
 import { Groups } from './groups'
 import { isHarm } from './incident'
 import { type InterimNotes, interimNotes } from './interim'
+import { updateOutages } from './outages'
 import { outcomeOf } from './outcomes'
 import { sharesResult } from './own-facts'
 import { Phases } from './phases'
@@ -83,6 +85,7 @@ type State =
 export class Results {
   /** Those of all groups, for the timeline. */
   readonly phases = new Phases()
+  outages: readonly Outage[] = []
   readonly #visits = new VisitTally()
   readonly #sources: ResultSources
   readonly #changes = new ChangeReader()
@@ -305,6 +308,7 @@ export class Results {
     const assessment = { diagnosis, previous: this.#assessed?.diagnosis, objects, changedAt }
     const held = this.#groups.all.map((group) => this.#update(group, assessment, facts))
     this.phases.update(held.flat(), facts, changedAt)
+    this.outages = updateOutages(this.outages, diagnosis, changedAt)
     const delay = this.#groups.returnToHealing()
     if (delay) this.#timer.schedule(delay)
     const { front, behind } = this.#groups

@@ -17,6 +17,13 @@ export function isAlarm({ state, type, source }: Entry): boolean {
   return type === 'control-plane' || type === 'machine' || source !== undefined
 }
 
+/** Whether a Service or a long-running workload has no pod that serves, although it should. */
+export function isDown(entry: Entry | undefined): boolean {
+  if (!entry || !isAlarm(entry)) return false
+  if (entry.type === 'service') return !entry.isPartial && !traitsOf(entry.cause).sparesOtherCallers
+  return entry.counts?.ready === 0 && !entry.object?.kind.endsWith('Job')
+}
+
 /** Whether an entry's cause begins at a machine or a link. */
 export const isFromFault = ({ source }: Entry): boolean => !!source && source.type !== 'object'
 

@@ -19,10 +19,15 @@ export interface Phase {
   readonly workload?: string
 }
 
+/** A time in which at least one of the user's workloads had no pod that served. */
+export type Outage = Pick<Phase, 'from' | 'to'>
+
 export interface IncidentsInspection {
   readonly kind: 'incidents'
   /** The latest phases, oldest first. Those of overloads can overlap others. */
   readonly phases: readonly Phase[]
+  /** The latest outages, oldest first. */
+  readonly outages: readonly Outage[]
 }
 
 /** The visits of all traffic streams that began in one bucket of time, and have ended. */

@@ -41,6 +41,7 @@ function start(manifest: string, spec: Partial<ClusterSpec> = {}) {
       return [...results].join('\n')
     },
     phases: () => incidents().phases.map(({ label }) => label),
+    outages: () => incidents().outages,
     history: () =>
       narration.inspect(
         { kind: 'history', workload: 'Deployment default/web' },
@@ -92,6 +93,18 @@ it("agrees with the pods' conditions and the traffic counters about a dead worke
   const counts = samples.filter(({ at }) => at > from).map(({ ready }) => ready)
   expect(counts.filter((count, index) => count !== counts[index - 1])).toEqual([3, 2, 3])
   expect(samples.at(-1)?.memoryBytes).toBeGreaterThan(0)
+})
+
+it('records an outage while a workload has no pod that serves, also without visitors', () => {
+  const { c, outages } = start(webDeployment('web', 1))
+  expect(outages()).toEqual([])
+  const from = c.now
+  powerOffFirstPod(c)
+  c.advance(minutes(1))
+  expect(outages()).toEqual([{ from }])
+  c.advance(minutes(6))
+  expect(outages()).toHaveLength(1)
+  expect(outages()[0]!.to! - from).toBeGreaterThan(minutes(5))
 })
 
 it('keeps a bounded history, and leaves the trace as it is', () => {

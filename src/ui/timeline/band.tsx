@@ -1,8 +1,8 @@
 // The timeline's thin band, and the labels of one incident above it.
+import type { Outage } from '../../lab/inspections/history'
 import { useHistory, useIncidents } from '../kinds/activity/history'
 import { useLab } from '../session/sources/hooks'
 import { type Axis, isSlowBar, usePhaseClock, visitBars } from './lanes'
-
 import { incidentAt, pixelOf, placePhases } from './phase-labels'
 
 interface Props extends Axis {
@@ -21,22 +21,22 @@ const SPAN_WIDTH_MIN = 2
 
 /**
  * The band is green while visits succeed, amber during an incident or slow visits, and red while
- * visits fail. A time without visits stays gray, because nothing has measured the app.
+ * visits fail or a workload is down. A quiet time without visits stays gray, because nothing has
+ * measured the app.
  */
 export function Band({ range, width, pointedTime }: Props) {
-  const phases = useIncidents()?.phases ?? []
-  const now = usePhaseClock(phases)
+  const { phases = [], outages = [] } = useIncidents() ?? {}
+  const now = usePhaseClock([...phases, ...outages])
   const { bars, barMicros } = visitBars(useHistory(), { range, width })
   const xOf = (time: number) => pixelOf(time, range, width)
   // The end moves by whole pixels, to save repaints.
   const end = useLab((lab) => Math.round(pixelOf(lab?.time ?? 0, range, width)), [range, width])
 
   const spansOf = (some: typeof bars) => some.map(({ at }) => ({ from: at, to: at + barMicros }))
-  const failed = spansOf(bars.filter((bar) => bar.failed > 0))
+  const untilNow = ({ from, to = now }: Outage) => ({ from, to })
+  const failed = [...spansOf(bars.filter((bar) => bar.failed > 0)), ...outages.map(untilNow)]
   const slow = spansOf(bars.filter((bar) => isSlowBar(bar, barMicros, phases)))
-  const incidents = phases
-    .filter(({ tone }) => tone !== 'busy')
-    .map(({ from, to = now }) => ({ from, to }))
+  const incidents = phases.filter(({ tone }) => tone !== 'busy').map(untilNow)
   const pathOf = (spans: readonly Span[]) =>
     spans
       .filter(({ from, to }) => to >= range.from && from <= range.to)

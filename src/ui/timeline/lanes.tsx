@@ -20,7 +20,7 @@ const TONES = {
 const BAR_PX_MIN = 3.5
 
 /** The time in whole seconds while a phase lasts, and otherwise 0, so that a calm page doesn't render. */
-export function usePhaseClock(phases: readonly Phase[]): number {
+export function usePhaseClock(phases: readonly Pick<Phase, 'to'>[]): number {
   const isOpen = phases.some(({ to }) => to === undefined)
   return useLab((lab) => (isOpen ? Math.floor((lab?.time ?? 0) / 1e6) * 1e6 : 0), [isOpen])
 }

@@ -2,8 +2,7 @@
 // describes one instant, so this file compares it with the previous one to find an outage that lasts.
 
 import type { KubeObject } from '../../../api/object'
-import { isAlarm } from '../../../lab/diagnosis/alarms'
-import { traitsOf } from '../../../lab/diagnosis/causes'
+import { isDown } from '../../../lab/diagnosis/alarms'
 import { type Diagnosis, type Entry, entryOf, objectId } from '../../../lab/diagnosis/diagnosis'
 import { markedRemarksOf, shortText } from '../../../lab/diagnosis/text'
 import type { ActionReport, Lead } from '../../../lab/explanations/result'
@@ -66,13 +65,6 @@ export function withVerdict(status: Status, entry: Entry | undefined): Status {
 export function withWarning(status: Status, entry: Entry | undefined): Status {
   const [warning] = markedRemarksOf(entry)
   return warning && status.tone === 'green' ? { ...status, tone: 'amber' } : status
-}
-
-/** Whether a Service or a long-running workload has no pod that serves, although it should. */
-export function isDown(entry: Entry | undefined): boolean {
-  if (!entry || !isAlarm(entry)) return false
-  if (entry.type === 'service') return !entry.isPartial && !traitsOf(entry.cause).sparesOtherCallers
-  return entry.counts?.ready === 0 && !entry.object?.kind.endsWith('Job')
 }
 
 /** Like `isDown`, but an outage lasts while the Service waits for its workload's replacements. */

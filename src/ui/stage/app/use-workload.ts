@@ -1,6 +1,7 @@
 import { useMemo, useSyncExternalStore } from 'react'
+import { isDown } from '../../../lab/diagnosis/alarms'
 import { kindOf } from '../../kinds/built-in-kinds'
-import { diagnosisOf, entryFor, isDown } from '../../kinds/cluster/diagnosis'
+import { diagnosisOf, entryFor } from '../../kinds/cluster/diagnosis'
 import { viewsOf } from '../../kinds/cluster/views'
 import { type CardState, workloadState } from '../../kinds/graph/card-state'
 import type { WorkloadRow } from '../../kinds/graph/graph'
