@@ -12,8 +12,7 @@ export interface FailureMark {
   readonly word: string
   /** True if other requests pass the edge. */
   readonly isPartial: boolean
-  /** True for a partial failure on one of many wires. */
-  readonly isFaint: boolean
+
   readonly cross: Rect
   readonly text: string
   /** The rectangle of `text`. Undefined if it would cover another caption, or add clutter. */
@@ -69,13 +68,11 @@ export function placeFailureMarks(
     // A card that is down says so itself.
     const isQuiet = edge.crowded?.ends.every((end) => !sameSubject(selection, end)) ?? false
     const isHidden = isCovering || (isQuiet && (isPartial || UNANSWERED.includes(outcome)))
-    const isFaint = isQuiet && isPartial
-    if (isFaint && marks.some((mark) => overlaps(mark.cross, cross))) continue
+    if (isQuiet && isPartial && marks.some((mark) => overlaps(mark.cross, cross))) continue
     marks.push({
       edge: id,
       word,
       isPartial,
-      isFaint,
       cross,
       text,
       caption: isHidden ? undefined : rect,

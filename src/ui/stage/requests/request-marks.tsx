@@ -1,6 +1,6 @@
 import './request-marks.css'
 import { ViewportPortal } from '@xyflow/react'
-import { X } from 'lucide-react'
+import { TriangleAlert, X } from 'lucide-react'
 import { useSession } from '../../session/owners/contexts'
 import { uiStore } from '../../session/view/ui-state'
 import { positionOf } from '../surface/placement'
@@ -35,7 +35,9 @@ export default function RequestMarks({ geometry }: Props) {
   )
 }
 
-function Mark({ edge, word, isPartial, isFaint, cross, text, caption }: FailureMark) {
+function Mark({ edge, word, isPartial, cross, text, caption }: FailureMark) {
+  // A cross would say that nothing gets through.
+  const Icon = isPartial ? TriangleAlert : X
   return (
     <>
       <span
@@ -44,9 +46,9 @@ function Mark({ edge, word, isPartial, isFaint, cross, text, caption }: FailureM
         data-testid="failure-mark"
         data-edge={edge}
         data-word={word}
-        data-faint={isFaint || undefined}
+        data-faint={isPartial || undefined}
       >
-        <X size={11} strokeWidth={3.5} aria-hidden />
+        <Icon size={11} strokeWidth={3} aria-hidden />
       </span>
       {caption && (
         <span className="failure-word" style={positionOf(caption)} data-partial={isPartial}>
