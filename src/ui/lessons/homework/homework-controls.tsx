@@ -56,6 +56,7 @@ function SaveProgressButton() {
   const page = usePage()
   return (
     <Button
+      variant="quiet"
       className="shrink-0"
       title="Save a file, to continue on another computer"
       onClick={() => withFiles(page, ({ saveProgress }) => saveProgress(page))}
@@ -80,21 +81,23 @@ export function EvictionNote() {
 export function LearnFileButtons() {
   const page = usePage()
   return (
-    <div className="flex flex-wrap gap-1.5">
+    <div className="-mr-2 flex flex-wrap">
       <FileButton
+        className="btn btn-quiet"
         accept=".md,.markdown"
         testId="lesson-file-input"
         onFiles={([file]) => withFiles(page, ({ openLessonFile }) => openLessonFile(page, file!))}
       >
         Open lesson…
       </FileButton>
-      <button type="button" className="btn" onClick={() => openDialog(page, 'workshop')}>
+      <Button variant="quiet" onClick={() => openDialog(page, 'workshop')}>
         Open workshop…
-      </button>
+      </Button>
       <WriteLessonButton />
       <RecordLessonButton />
       <SaveProgressButton />
       <FileButton
+        className="btn btn-quiet"
         accept=".json"
         testId="progress-file-input"
         onFiles={([file]) => withFiles(page, ({ openProgress }) => openProgress(page, file!))}

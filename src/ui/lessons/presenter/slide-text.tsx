@@ -36,7 +36,7 @@ export function SlideText({ open, isWide = false, children, onPredict, onRetry }
     if (verdict && hidesWhy(verdict)) return <Unjudged verdict={verdict} onRetry={onRetry} />
     return (
       <>
-        {isWide && question}
+        {(isWide || lesson.example) && question}
         {prediction && <Outcome open={open} isWide={isWide} />}
         <div className="slide-why">
           <LessonText text={why.length > 0 ? why : context} />

@@ -13,10 +13,18 @@ function openTemplate(page: Page): void {
 /** Opens a tab with a short lesson that uses every section. */
 export function WriteLessonButton() {
   const page = usePage()
-  return <Button onClick={() => openTemplate(page)}>Write a lesson</Button>
+  return (
+    <Button variant="quiet" onClick={() => openTemplate(page)}>
+      Write a lesson
+    </Button>
+  )
 }
 
 export function RecordLessonButton() {
   const page = usePage()
-  return <Button onClick={() => recordLesson(page)}>Record a lesson</Button>
+  return (
+    <Button variant="quiet" onClick={() => recordLesson(page)}>
+      Record a lesson
+    </Button>
+  )
 }
