@@ -30,7 +30,7 @@ export default function BrowserPanel({ isShown }: { readonly isShown: boolean })
       ref={panel}
       tabIndex={-1}
       hidden={!isShown}
-      className="browser-panel enlarged flex flex-col bg-surface text-[13px] outline-none"
+      className="panel browser-panel enlarged text-[13px] outline-none"
       aria-label="Browser"
       data-testid="browser"
       data-status={typeof status === 'string' ? 'error' : status}

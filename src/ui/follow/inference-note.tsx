@@ -10,7 +10,7 @@ export function InferenceNote({ story }: { readonly story: Story }) {
   )
   const missing = blindSpots.length > 0 ? [...blindSpots, 'Some steps are therefore missing.'] : []
   return (
-    <p className="follow-inferred" data-testid="follow-inferred">
+    <p className="follow-note" data-testid="follow-inferred">
       <b>Inferred</b> from owner references and Events, because a real cluster records no causes.{' '}
       {[...missing, ...(story.caveats ?? [])].join(' ')}
     </p>

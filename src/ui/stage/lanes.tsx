@@ -10,7 +10,13 @@ import { placedAt } from './surface/placement'
 export function Lanes() {
   const { lanes } = useStageContext().layout
   return lanes.map(({ zone, rect }) => (
-    <div key={zone} className="lane" data-testid="lane" data-zone={zone} style={placedAt(rect)}>
+    <div
+      key={zone}
+      className="placed lane"
+      data-testid="lane"
+      data-zone={zone}
+      style={placedAt(rect)}
+    >
       {zone === '' ? 'no zone' : `zone ${zone}`}
       {zone !== '' && (
         <Needs capability="faults">
@@ -30,7 +36,7 @@ function ZonePowerButton({ zone }: { readonly zone: string }) {
   return (
     <button
       type="button"
-      className="power-button nopan pointer-events-auto"
+      className="round-button power-button nopan"
       aria-label={label}
       title={label}
       data-off={isOff}

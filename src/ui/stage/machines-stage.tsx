@@ -152,7 +152,7 @@ function CardsAndWires() {
   const { width, height, rows } = useStageContext().layout
   return (
     <div className={rows ? 'rows contents' : 'contents'}>
-      <div className="stage-extent" style={{ width, height }} />
+      <div className="placed stage-extent" style={{ width, height }} />
       <Planes />
       <ClusterEdge />
       <Lanes />

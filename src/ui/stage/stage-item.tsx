@@ -60,7 +60,7 @@ export function ItemButton({ subject, label, onPress, ...rest }: ItemButtonProps
     <button
       {...rest}
       type="button"
-      className="item-button nopan"
+      className="round-button item-button nopan"
       tabIndex={isAtItem ? 0 : -1}
       aria-label={label}
       title={label}

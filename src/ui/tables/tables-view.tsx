@@ -61,7 +61,7 @@ export default function TablesView() {
   return (
     <section
       aria-label="Tree and tables"
-      className="tables flex min-h-0 flex-1 flex-col bg-surface"
+      className="enlarged flex min-h-0 flex-1 flex-col bg-surface"
       data-testid="tables"
     >
       <Tabs

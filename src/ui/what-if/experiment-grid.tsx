@@ -29,7 +29,7 @@ export function ExperimentGrid({ report }: { readonly report: Report }) {
     return (
       <button
         type="button"
-        className="what-if-cell"
+        className="toned what-if-cell"
         data-testid="experiment"
         data-id={id}
         data-state={cell.state}

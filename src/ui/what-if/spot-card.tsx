@@ -27,7 +27,7 @@ export function SpotCard({ spot, report }: { readonly spot: WeakSpot; readonly r
         <Unbroken text={cause} />
       </p>
       {spot.fix ? (
-        <div className="what-if-fix bg-accent-soft" data-testid="fix">
+        <div className="callout what-if-fix bg-accent-soft" data-testid="fix">
           <p className="min-w-52 flex-1">
             <b className="block">
               <Unbroken text={fix} />
@@ -53,7 +53,7 @@ export function SpotCard({ spot, report }: { readonly spot: WeakSpot; readonly r
         </div>
       ) : (
         report.phase === 'done' &&
-        advice && <p className="what-if-fix bg-hover">No measured fix. {advice}</p>
+        advice && <p className="callout what-if-fix bg-hover">No measured fix. {advice}</p>
       )}
     </li>
   )

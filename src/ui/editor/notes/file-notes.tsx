@@ -35,7 +35,7 @@ export function FileNote({ path }: { readonly path: string }) {
   if (!note || (isDirectory && note.state !== 'stuck')) return null
   return (
     <span
-      className="chip line-note mr-2 ml-auto max-w-1/2 flex-none text-xs"
+      className="chip toned line-note mr-2 ml-auto max-w-1/2 flex-none text-xs"
       title={note.detail}
       data-testid="file-note"
       data-state={note.state}

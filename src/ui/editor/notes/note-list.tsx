@@ -113,7 +113,7 @@ function Note({ note, isEntry, correction }: NoteProps) {
     >
       <button
         type="button"
-        className="chip line-note"
+        className="chip toned line-note"
         tabIndex={isEntry ? 0 : -1}
         aria-label={`Line ${line}: ${text}`}
         aria-describedby={id}

@@ -1,5 +1,6 @@
 // Turns a scene into React Flow's nodes and edges.
 
+import '../planes/planes.css'
 import { Handle, type Node, type NodeProps, Position } from '@xyflow/react'
 import { memo, type ReactNode } from 'react'
 import { overlaps, type Rect } from '../../base/rect'
@@ -101,7 +102,7 @@ export function appFlow(
   })
   const nests = nestsOf(layout, map.links)
   const outlines = [...nests].map(([id, rect]) => ({
-    ...nodeAt(`nest ${id}`, rect, <div className="app-nest" />),
+    ...nodeAt(`nest ${id}`, rect, <div className="cluster-shape" />),
     zIndex: -2,
   }))
   const contentOf = (id: string) => {

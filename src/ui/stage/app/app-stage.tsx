@@ -100,7 +100,7 @@ function Notes({ map: { omittedCalls } }: { readonly map: DrawnMap }) {
   return (
     <>
       {omittedCalls > 0 && (
-        <p className="floating app-omitted enlarged" data-testid="app-omitted">
+        <p className="stage-note tone-grey enlarged" data-testid="app-omitted">
           {formatCount(omittedCalls, 'more call')} not drawn. Filter to see fewer workloads.
         </p>
       )}

@@ -74,7 +74,7 @@ export function AppWire({ data }: EdgeProps<WireEdge>) {
       {isLive && carriesRequests(link) ? (
         <FlowWire edge={wire}>{marks}</FlowWire>
       ) : (
-        <g className="app-line" data-draft={edge?.isDraft || undefined}>
+        <g className="app-line">
           <path
             d={path}
             data-dashed={!isLive || DASHED_RELATIONS.includes(edge?.relation) || undefined}

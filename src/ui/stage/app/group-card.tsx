@@ -63,7 +63,11 @@ function useGroupButton({ group: { id, app, nodes }, reveals }: Props) {
 export function GroupToggle({ group }: Pick<Props, 'group'>) {
   const { attributes, Icon, summary } = useGroupButton({ group, reveals: true })
   return (
-    <StageButton {...attributes} className="namespace-item app-toggle nopan" title={summary}>
+    <StageButton
+      {...attributes}
+      className="stage-part namespace-item app-toggle nopan"
+      title={summary}
+    >
       <Icon size={14} aria-hidden /> {summary} <span className="sr-only">in {group.namespace}</span>
     </StageButton>
   )

@@ -91,7 +91,7 @@ function StripMachine({ id, isSelected, onPoint }: Props) {
       >
         {view.label}{' '}
         {state && (
-          <span className="machine-state" data-tone={state.tone}>
+          <span className="state-words machine-state" data-tone={state.tone}>
             {state.texts[0]}
           </span>
         )}

@@ -18,7 +18,7 @@ export function ReleaseFrame({ release, within }: Props) {
           Helm release <b>{name}</b>
           {namespace !== (within ?? 'default') && ` · ${namespace}`}
         </span>{' '}
-        {revision !== undefined && <span className="chip app-revision">revision {revision}</span>}{' '}
+        {revision !== undefined && <span className="chip tone-grey">revision {revision}</span>}{' '}
         {status !== 'deployed' && (
           <b className={status === 'failed' ? 'text-red' : 'text-amber'}>{status}</b>
         )}

@@ -6,7 +6,7 @@ export function StaleNote() {
   const hasRequests = useLab((state) => state?.requests?.some(({ recent }) => recent > 0), [])
   if (useValue(useSession().api).state !== 'silent') return null
   return (
-    <p className="chip app-stale tone-amber enlarged" data-testid="app-stale">
+    <p className="stage-note tone-amber enlarged" data-testid="app-stale">
       Cards show the last known state.{hasRequests && ' Requests are live.'}
     </p>
   )

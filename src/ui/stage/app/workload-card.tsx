@@ -116,7 +116,7 @@ function OwnerRow({ owner, isOnly }: Extract<RowItem, { type: 'owner' }> & { isO
   return (
     <StageItem
       subject={owner.subject}
-      className="app-row"
+      className="stage-part app-row"
       title={`${owner.kind} ${owner.name}`}
       data-testid="app-row"
       data-object={objectAttribute(owner)}

@@ -96,7 +96,7 @@ function targetAt({ x, y }: Point, graph: AppGraph, from: string): Drag['target'
 function DragLine({ start, end, target }: Drag) {
   const { x = 0, y = 0, width, height } = target?.box ?? {}
   return (
-    <svg className="call-drag" aria-hidden data-testid="call-drag">
+    <svg className="stage-path call-drag" aria-hidden data-testid="call-drag">
       {target && <rect x={x} y={y} width={width} height={height} rx={12} />}
       <path
         d={`M${start.x},${start.y}L${end.x},${end.y}`}

@@ -50,7 +50,11 @@ export default function VisitorsNote({ stream, answered, allSucceed, down, isOpe
       <span className="visitors-note" data-down title={down.join(', ')}>
         {`${works ? 'Front page works, ' : ''}${downText(down)} `}
         {works && call && canEditCalls(session) && (
-          <button type="button" onClick={() => openAddCall(session.page, call.from, call.to)}>
+          <button
+            type="button"
+            className="link"
+            onClick={() => openAddCall(session.page, call.from, call.to)}
+          >
             Add a call…
           </button>
         )}

@@ -16,7 +16,7 @@ export function Card({ rect, isMagnified, children }: Props) {
   const { magnification } = useStageContext().layout
   if (!rect) return null
   return (
-    <div className="stage-card" style={placedAt(rect, isMagnified ? magnification : 1)}>
+    <div className="placed stage-card" style={placedAt(rect, isMagnified ? magnification : 1)}>
       {children}
     </div>
   )

@@ -69,7 +69,7 @@ export const BalancerCard = memo(function BalancerCard({ id }: { readonly id: st
       <div className="fitting">
         <span>API load balancer</span>{' '}
         {note && (
-          <span className="machine-state" data-tone={state?.tone ?? 'amber'}>
+          <span className="state-words machine-state" data-tone={state?.tone ?? 'amber'}>
             {note}
           </span>
         )}

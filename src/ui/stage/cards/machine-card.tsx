@@ -151,7 +151,7 @@ function Phrase({ className, words, text }: PhraseProps) {
   if (!words || !text) return null
   const [first, second] = words.topics ?? []
   return (
-    <span className={className} data-tone={words.tone} data-testid={first}>
+    <span className={`state-words ${className}`} data-tone={words.tone} data-testid={first}>
       <span data-testid={second}>{text}</span>
     </span>
   )

@@ -31,9 +31,7 @@ export function MachineNotes({ facts, detail }: Props & { readonly detail: numbe
   return (
     <>
       {role !== 'worker' && <EtcdTerm id={id} />}
-      {role === 'master' && runsWorkloads && (
-        <span className="machine-note">master and worker</span>
-      )}
+      {role === 'master' && runsWorkloads && <span className="state-words">master and worker</span>}
       {isAmongWorkers && tier?.hasPods && <OtherPods id={id} />}
       {isAmongWorkers && detail > 1 && <Resources facts={facts} detail={detail} />}
     </>
@@ -49,12 +47,12 @@ function EtcdTerm({ id }: { readonly id: string }) {
   if (!etcd || etcd.role === 'down' || !(isElecting || isXrayOn)) return null
   return (
     <>
-      <span className="machine-note" title="Each election of an etcd leader starts a new term">
+      <span className="state-words" title="Each election of an etcd leader starts a new term">
         term {etcd.term}
       </span>
       {isXrayOn && (
         <span
-          className="machine-note tabular-nums"
+          className="state-words tabular-nums"
           title="etcd's revision increases with every write"
         >
           rev {etcd.revision}

@@ -23,10 +23,10 @@ export function OrphanNodeCard({ id }: { readonly id: string }) {
       <div className="machine-head">
         <div className="fitting">
           <b className="machine-name">{shortMachineName(id)}</b>{' '}
-          <span className="machine-state" data-tone="red">
+          <span className="state-words machine-state" data-tone="red">
             No machine
           </span>{' '}
-          <span className="machine-note">API says {status}</span>
+          <span className="state-words">API says {status}</span>
         </div>
       </div>
     </StageGroup>

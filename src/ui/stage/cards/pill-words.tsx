@@ -43,13 +43,13 @@ export function PillWords({ cardKey, icon, kind, name, notes = [], states, tone 
         {hasKind && <span className="text-muted">{kind} </span>}
         <b>{shorten(name, room, NAME_FONT)}</b>{' '}
         {notes.map((note) => (
-          <span key={note} className="pill-note">
+          <span key={note} className="state-words">
             {note}{' '}
           </span>
         ))}
       </span>
       {state && (
-        <span className="pill-note" data-tone={tone}>
+        <span className="state-words" data-tone={tone}>
           {state}
         </span>
       )}

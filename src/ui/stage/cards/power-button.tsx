@@ -22,7 +22,7 @@ export function PowerButton({ machine: { id, power }, isInStrip }: Props) {
   return (
     <Button
       id={powerButtonId(id)}
-      className="power-button nopan"
+      className="round-button power-button nopan"
       aria-label={label}
       title={label}
       data-testid={isInStrip ? 'strip-power' : 'power'}

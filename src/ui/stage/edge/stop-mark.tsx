@@ -21,7 +21,7 @@ export default function StopMark({
   const room = (apiDoor?.x ?? width) - end.x - TEXT_GAP
   const text = firstFitting([`no route to ${address}`, 'no route'], room)
   return (
-    <svg className="wires fault-wires" width={width} height={height} data-testid="edge-stop">
+    <svg className="placed wires fault-wires" width={width} height={height} data-testid="edge-stop">
       <title>{`The request to ${address} stopped at the cluster's edge`}</title>
       <path className="wire wire-cut" d={roundedPath([start, end])} />
       <CutMark {...end} />

@@ -38,5 +38,5 @@ export function MachineTraits({ facts: { machine, node } }: { readonly facts: Ma
 /** Counts the pods that a focus leaves out, so that a busy worker doesn't look empty. */
 export function OtherPods({ id }: { readonly id: string }) {
   const count = useValue(stageFocusOf(useSession()))?.otherPods[id]
-  return count && <span className="machine-note">{formatCount(count, 'other pod')}</span>
+  return count && <span className="state-words">{formatCount(count, 'other pod')}</span>
 }

@@ -48,7 +48,7 @@ function Content({ subject, autoscaler, width }: ContentProps) {
   return (
     <StageItem
       subject={subject}
-      className="workload-part"
+      className="stage-part workload-part"
       aria-description={label}
       title={label}
       data-testid="workload"

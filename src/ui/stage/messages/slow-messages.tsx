@@ -53,7 +53,7 @@ export default function SlowMessages() {
     setHidden(hidden.includes(kind) ? hidden.filter((one) => one !== kind) : [...hidden, kind])
   const tooltip = useTooltip(layer, painted)
   return (
-    <div ref={layer} className="message-layer" data-testid="moving-messages" data-seen={seen.count}>
+    <div ref={layer} className="stage-layer" data-testid="moving-messages" data-seen={seen.count}>
       <DotCanvas nextFrame={nextFrame} />
       {tooltip && (
         <div

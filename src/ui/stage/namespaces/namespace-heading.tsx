@@ -36,7 +36,7 @@ export default function NamespaceFrame({ name, rect, scale, columns, children }:
   const listed = useListed(subjectOfPath(`/api/v1/namespaces/${name}`))
   return (
     <div
-      className="namespace-frame"
+      className="placed namespace-frame"
       style={style}
       data-testid="namespace"
       data-name={name}
@@ -104,7 +104,7 @@ function Item({
     <StageItem
       {...rest}
       subject={subjectOf(object)}
-      className="namespace-item nopan"
+      className="stage-part namespace-item nopan"
       title={`${kind} ${metadata.name}`}
       data-object={`${kind}/${metadata.name}`}
     />

@@ -65,7 +65,7 @@ function VisiblePart({ zoom }: { readonly zoom: number }) {
   const rect = useViewportStore(useShallow(visibleRect))
   return (
     <div
-      className="stage-mark minimap-seen"
+      className="placed stage-mark minimap-seen"
       style={placedAt(toScreen({ x: 0, y: 0, zoom }, rect))}
     />
   )

@@ -128,7 +128,7 @@ export default function Overview({ ref, role }: Props) {
             'data-testid': 'overview',
           }
         : { 'aria-hidden': true })}
-      className="overview"
+      className="stage-layer overview"
       data-role={role}
       data-machines={scene.summaries.size}
       data-pods={scene.cells.podIndex.count}
@@ -159,7 +159,7 @@ const MARK_GAPS = { hovered: 1, selected: 2, focused: 4 }
 
 function Outline({ name, rect }: { readonly name: keyof typeof MARK_GAPS; readonly rect: Rect }) {
   const style = placedAt(inflate(toScreen(useViewport(), rect), MARK_GAPS[name]))
-  return <div className="stage-mark overview-mark" data-mark={name} style={style} />
+  return <div className="placed stage-mark overview-mark" data-mark={name} style={style} />
 }
 
 /** Outlines what kubectl has printed. It is one path, because there may be thousands of pods. */

@@ -47,7 +47,7 @@ export function HeartbeatLines() {
   const hasKubelets = layout.tiers?.some(({ named }) => named.includes('kubelet'))
   if (layout.tiers && !(hasKubelets && model.masters.length > 0)) return null
   return (
-    <svg className="heartbeats" width={layout.width} height={layout.height} aria-hidden>
+    <svg className="placed heartbeats" width={layout.width} height={layout.height} aria-hidden>
       {model.workers.map((id) => (
         <HeartbeatLine key={id} id={id} />
       ))}

@@ -54,7 +54,7 @@ export function Planes() {
           data-plane="traffic"
         >
           {trafficNote ? (
-            <b data-noun="traffic" data-tone={trafficNote.tone}>
+            <b className="state-words" data-noun="traffic" data-tone={trafficNote.tone}>
               {trafficNote.text}
             </b>
           ) : rows ? (

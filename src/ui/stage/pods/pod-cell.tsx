@@ -72,7 +72,7 @@ export const PodCell = memo(function PodCell(props: Props) {
       data-detail={detail > 1 || undefined}
       data-dim={!matchesFilter || undefined}
       data-truth={mismatch}
-      className="pod-cell"
+      className="placed pod-cell"
       style={placedAt(cell.rect, cell.scale)}
     >
       {detail > 1 ? (

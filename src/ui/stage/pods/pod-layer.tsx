@@ -38,9 +38,9 @@ export function PodLayer({ mounted }: { readonly mounted: MountedParts }) {
   const showsRate = useShowsRates()
   const namesOwner = useNamedOwners()
   return (
-    <div ref={layer} className="pod-layer" data-animated={isAnimated}>
+    <div ref={layer} className="placed pod-layer" data-animated={isAnimated}>
       {ghosts.map(({ id, rect }) => (
-        <div key={id} className="pod-ghost" aria-hidden style={placedAt(rect)} />
+        <div key={id} className="placed pod-ghost" aria-hidden style={placedAt(rect)} />
       ))}
       {visible.map(({ cell, detail }) =>
         cell.name === undefined ? (

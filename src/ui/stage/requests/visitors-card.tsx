@@ -40,6 +40,15 @@ import { RateSlider } from './rate-slider'
 
 const VisitorsNote = lazyComponent(() => import('../calls/visitors-note'))
 
+const TONES = {
+  waiting: 'grey',
+  ok: 'green',
+  slow: 'amber',
+  partial: 'amber',
+  failing: 'red',
+  rejected: 'red',
+} as const
+
 interface Props {
   /** Where the opened card stands, relative to the closed one. By default it grows downward. */
   readonly openStyle?: CSSProperties | undefined
@@ -117,7 +126,9 @@ export function VisitorsCard({ openStyle, hasSlider }: Props) {
           <span className="visitors-name">
             {visit.from === 'internet' ? 'Visitors' : 'From inside'}
           </span>{' '}
-          <b className="visitors-result">{goneText ?? summary?.share ?? ownText}</b>
+          <b className="visitors-result" data-tone={summary && TONES[summary.state]}>
+            {goneText ?? summary?.share ?? ownText}
+          </b>
           <ChevronDown size={15} aria-hidden />
         </button>
         {isOpen && <AddressMenu visit={visit} />}

@@ -73,7 +73,7 @@ function FoldButton({ row: { namespace, folded } }: { readonly row: Row }) {
   return (
     <StageButton
       id={foldButtonId(namespace)}
-      className="namespace-item frame-fold nopan"
+      className="stage-part namespace-item frame-fold nopan"
       aria-expanded={!folded}
       aria-label={`${text}${broken[0] ? `, ${broken.length} broken` : ''}, namespace ${namespace}`}
       data-testid="frame-fold"

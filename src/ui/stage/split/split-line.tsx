@@ -38,7 +38,7 @@ export function SplitLine() {
   } as CSSProperties
   return (
     <>
-      <svg className="split-layer" width={layout.width} height={layout.height} aria-hidden>
+      <svg className="placed" width={layout.width} height={layout.height} aria-hidden>
         <path className="split-line" d={parts.map(roundedPath).join('')} data-testid="split-line" />
       </svg>
       {leftRow && (

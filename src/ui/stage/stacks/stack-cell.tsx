@@ -51,7 +51,7 @@ export const StackCell = memo(function StackCell({ cell, detail, isOwnerKnown }:
       data-revision={revision}
       data-detail={detail > 1 || undefined}
       data-dim={!pods.some(({ matchesFilter }) => matchesFilter) || undefined}
-      className="pod-cell pod-stack"
+      className="placed pod-cell pod-stack"
       style={placedAt(cell.rect, cell.scale)}
     >
       {detail > 1 ? (

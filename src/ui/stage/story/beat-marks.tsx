@@ -81,22 +81,27 @@ export default function BeatMarks({
     return () => timers.forEach(clearTimeout)
   }, [beat, cluster, measure, isOverview])
   return (
-    <div className="story-layer" aria-hidden>
+    <div className="stage-layer" aria-hidden>
       <div {...frame}>
         {marks?.targets
           .filter(({ id }) => !id.startsWith('machine:'))
           .map(({ id, rect }) => (
-            <div key={id} className="stage-mark beat-target" style={positionOf(rect)} />
+            <div key={id} className="placed stage-mark beat-target" style={positionOf(rect)} />
           ))}
         {marks?.actors.map(({ id, rect }) => (
-          <div key={id} className="stage-mark story-actor" style={positionOf(rect)} data-actor={id}>
+          <div
+            key={id}
+            className="placed stage-mark story-actor"
+            style={positionOf(rect)}
+            data-actor={id}
+          >
             <style>{fillRule(id)}</style>
           </div>
         ))}
-        <svg className="story-arrow" aria-hidden>
+        <svg className="stage-path" aria-hidden>
           {marks?.paths.map((path) => (
             <g key={path}>
-              <path className="beat-trail-halo" d={path} />
+              <path className="story-arrow-halo" d={path} />
               <path className="beat-trail" d={path} />
             </g>
           ))}

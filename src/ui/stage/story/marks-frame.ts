@@ -24,7 +24,7 @@ export function useMarksFrame(geometry: SurfaceGeometry) {
     [geometry, scale],
   )
   const isOverview = useZoomLevel() === 'overview'
-  return { frame: { ref, style, className: 'story-marks' }, measure, isOverview }
+  return { frame: { ref, style, className: 'placed story-marks' }, measure, isOverview }
 }
 
 /** Returns the CSS rule that fills a running component, so that it stands out from the back of a room. */

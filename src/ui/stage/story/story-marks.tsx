@@ -67,7 +67,7 @@ export default function StoryMarks({ geometry }: { readonly geometry: SurfaceGeo
     return () => clearInterval(timer)
   }, [arrow, cluster, measureStage, isOverview])
   return (
-    <div className="story-layer" aria-hidden>
+    <div className="stage-layer" aria-hidden>
       <div {...frame}>
         {marks && <Actor {...marks} />}
         {marks && marks.route.length > 1 && <Arrow {...marks} />}
@@ -81,7 +81,7 @@ function Actor({ number, actorId, actor, route: [start] }: Marks) {
   const side = start && start.x <= actor.x ? 'right' : 'left'
   return (
     <div
-      className="stage-mark story-actor"
+      className="placed stage-mark story-actor"
       style={positionOf(actor)}
       data-testid="story-actor"
       data-actor={actorId}
@@ -101,9 +101,9 @@ function Arrow({ route, targetId }: Marks) {
   const head = `M${tip.x},${tip.y} L${base.x + side.x},${base.y + side.y} l${-2 * side.x},${-2 * side.y} Z`
   const line = roundedPath([...route.slice(0, -1), base])
   return (
-    <svg className="story-arrow" aria-hidden data-testid="story-arrow" data-target={targetId}>
+    <svg className="stage-path" aria-hidden data-testid="story-arrow" data-target={targetId}>
       <path className="story-arrow-halo" d={line} />
-      <path className="story-arrow-line" d={line} />
+      <path d={line} />
       <path className="story-arrow-head" d={head} />
     </svg>
   )

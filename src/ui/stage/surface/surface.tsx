@@ -1,3 +1,4 @@
+import './shared.css'
 import './surface.css'
 import { useBeat } from '../../session/engine/auto-state'
 import './presenter.css'

@@ -43,7 +43,7 @@ function TracePath({ geometry }: { readonly geometry: SurfaceGeometry }) {
     .map((id) => roundedPath(edges?.get(id)?.points ?? []))
     .join('')
   return (
-    <svg className="way-path" aria-hidden>
+    <svg className="stage-path way-path" aria-hidden>
       <path d={path} data-testid="way-path" />
     </svg>
   )
@@ -63,7 +63,7 @@ function Marks({
   return [...marksOf(present, geometry)].map(([id, { rect, steps, isFault }]) => (
     <div
       key={id}
-      className="stage-mark way-mark"
+      className="placed stage-mark way-mark"
       style={positionOf(inflate(rect, GAP))}
       aria-hidden
       data-testid="way-mark"

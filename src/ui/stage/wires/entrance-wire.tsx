@@ -28,7 +28,7 @@ export function EntranceWires() {
   const [client, balancer] = [clients[0], balancers[0]]
   const entrances = balancer ? balancers : model.components ? [] : clients
   return (
-    <svg className="wires" width={layout.width} height={layout.height} aria-hidden>
+    <svg className="placed wires" width={layout.width} height={layout.height} aria-hidden>
       {client && balancer ? (
         <EntranceWire source={client} target={balancer} />
       ) : (

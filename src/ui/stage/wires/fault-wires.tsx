@@ -37,7 +37,12 @@ export function FaultWires() {
   const isHidden = spoilersStore.use(hidesMachineFaults)
   if (faults.length === 0 || isHidden) return null
   return (
-    <svg className="wires fault-wires" width={layout.width} height={layout.height} aria-hidden>
+    <svg
+      className="placed wires fault-wires"
+      width={layout.width}
+      height={layout.height}
+      aria-hidden
+    >
       {faults.map((fault, index) => {
         const { from, to, state } = fault
         const points = gapPath(layout, [from, to], index)

@@ -50,7 +50,7 @@ export default function ForwardWires() {
   const commands = new Set(connections.map(({ command }) => command))
   const [start, corner] = layout.clientWire
   return (
-    <svg className="wires" width={layout.width} height={layout.height} aria-hidden>
+    <svg className="placed wires" width={layout.width} height={layout.height} aria-hidden>
       {connections.map(({ command, pod: key, podUid, title }) => {
         const { pod, location = '' } = cells.podIndex.pod(key) ?? {}
         const rect = cells.of(key)?.rect

@@ -72,7 +72,7 @@ export function TrafficWires({ mounted }: { readonly mounted: MountedParts }) {
     <>
       <Suspense>{hasDoors && <TrafficDoors wires={wires} />}</Suspense>
       <svg
-        className="wires"
+        className="placed wires"
         width={layout.width}
         height={layout.height}
         data-busy={isStreaming && !wiring.input.callers}

@@ -136,7 +136,11 @@ function OwnedLine({ chip, width }: { readonly chip: Chip; readonly width: numbe
   const labelWidth = revision ? OWNED_LABEL_WIDTH : pixelWidth(label) + GAP
   const { 'data-hue': _, ...attributes } = chipAttributes(chip, 0)
   return (
-    <StageItem {...attributes} aria-description={labelOf(chip)} className="workload-part">
+    <StageItem
+      {...attributes}
+      aria-description={labelOf(chip)}
+      className="stage-part workload-part"
+    >
       {replicas ? (
         <>
           <span style={{ width: labelWidth }}>{label}</span>

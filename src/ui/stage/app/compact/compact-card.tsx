@@ -128,7 +128,7 @@ function FoldedMark({ host, mark, rect }: MarkProps) {
   const isSelected = uiStore.use(({ selection }) => sameSubject(selection, subject))
   const props = {
     ...attributes,
-    className: 'app-mark',
+    className: 'app-item app-mark',
     style: positionOf(rect),
     title: [`${node.kind} ${title}`, detail].filter(Boolean).join('\n'),
     'data-tone': warning && 'amber',
