@@ -1,6 +1,6 @@
 // The cone that joins a close-up to its card.
 import { type RefObject, useEffect, useRef } from 'react'
-import { contains } from '../../base/rect'
+import { centre, contains } from '../../base/rect'
 
 /**
  * No event reports that a card has moved, so the cone measures it at this interval, and on every
@@ -51,7 +51,7 @@ interface Props {
   readonly peers?: string | undefined
 }
 
-/** Outlines the card and draws the cone. Draws nothing while the card is out of view. */
+/** Outlines the card, orders the frame by it, and draws the cone while the card is in view. */
 export function Cone({ frame, selectors, peers }: Props) {
   const ref = useRef<SVGPathElement>(null)
   useEffect(() => {
@@ -69,6 +69,8 @@ export function Cone({ frame, selectors, peers }: Props) {
       outline(card ? [card, ...(peers ? stage.querySelectorAll(peers) : [])] : [])
       // A cone that reached down to several chips would show in the gaps between their machines.
       const box = boundsOf(cards.map((each) => (peers && each.closest('[data-power]')) || each))
+      // Two frames stand in the order of their cards, so that their cones don't cross.
+      if (box && frame.current) frame.current.style.order = `${Math.round(centre(box).x)}`
       const view = card?.closest('.surface')?.getBoundingClientRect()
       const frameBox = frame.current?.getBoundingClientRect()
       const d = box && view && frameBox && isCenterInside(box, view) ? conePath(box, frameBox) : ''
