@@ -1,11 +1,10 @@
 import './figure.css'
-import { ArrowRight } from 'lucide-react'
 import { Fragment, type ReactNode } from 'react'
 import type { FieldFigure, Meter, Result, Step } from '../../kinds/field-figure'
 import { ToneIcon } from '../../marks/tone-icon'
 import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
 import { useFitting } from './fitting'
-import { Box } from './parts'
+import { Arrow, Box } from './parts'
 
 const CELLS_MAX = 12
 const TAGS_MAX = 6
@@ -31,12 +30,12 @@ export function Figure({ figure, children }: Props) {
   return (
     <Box
       ref={ref}
-      className="cu-figure"
+      className="cu-figure cu-stack"
       data-cut={cuts.join(' ')}
       data-lit
       data-testid="close-up-figure"
     >
-      <h3>
+      <h3 className="cu-line">
         <code title={value}>
           <b>{field}:</b> {value}
         </code>
@@ -46,7 +45,7 @@ export function Figure({ figure, children }: Props) {
         <div className="cu-steps">
           {steps.map((step) => (
             <Fragment key={step.label}>
-              {step.follows && <ArrowRight aria-hidden />}
+              {step.follows && <Arrow />}
               <StepBox step={step} hasNote={!cuts.includes('notes')} />
             </Fragment>
           ))}
@@ -61,7 +60,7 @@ export function Figure({ figure, children }: Props) {
         </div>
       )}
       {tags.length > 0 && (
-        <p className="cu-figure-tags">
+        <p className="cu-flow">
           {tags.slice(0, TAGS_MAX).map(({ text, tone }) => (
             <span key={text} className="cu-tag" data-tone={tone}>
               <ToneIcon tone={tone} />

@@ -1,6 +1,5 @@
 import {
   ArrowLeftRight,
-  Box,
   Cloud,
   Columns2,
   Database,
@@ -29,6 +28,7 @@ import { IconButton } from '../../base/controls/icon-button'
 import { ErrorBoundary } from '../../base/loading/error-boundary'
 import { centre } from '../../base/rect'
 import { closeUpOpenerStore } from '../../commands/close-up-actions'
+import { Cube } from '../../marks/pod-cube'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { useValue } from '../../session/sources/hooks'
 import {
@@ -43,8 +43,10 @@ import { CloseUpBody, type CloseUpProps } from './bodies'
 import { Cone, findCard } from './cone'
 import { FrameContext, type FrameLook } from './parts'
 
+const PodIcon = () => <Cube look="ready" size={16} />
+
 const TITLES = {
-  pod: { title: 'Pod', Icon: Box },
+  pod: { title: 'Pod', Icon: PodIcon },
   'api-server': { title: 'API server', Icon: ShieldCheck },
   etcd: { title: 'etcd', Icon: Database },
   controller: { title: 'Controller', Icon: RefreshCw },
@@ -134,10 +136,10 @@ export function CloseUpFrame({ closeUp, place, isBehind, turn }: Props) {
           close()
         }}
       >
-        <div className="close-up-head">
+        <div className="close-up-head cu-line">
           <Icon aria-hidden />
           <h2>{look.title ?? title}</h2>
-          <div ref={setSlot} className="close-up-slot" />
+          <div ref={setSlot} className="close-up-slot cu-line" />
           {edited.some((one) => jsonEqual(one, closeUp)) && (
             <span className="cu-tag flex-none" data-tone="accent" role="status">
               <Pencil aria-hidden />

@@ -38,7 +38,7 @@ export default function ApiServerCloseUp({ closeUp }: { readonly closeUp: CloseU
           <b key={label}>{label}</b>
         ))}
       </div>
-      <ol aria-label="Requests, newest first">
+      <ol className="cu-clipped" aria-label="Requests, newest first">
         {tracks.map((track) => (
           <Track key={track.id} track={track} />
         ))}

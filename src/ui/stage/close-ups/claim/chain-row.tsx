@@ -54,7 +54,7 @@ export function ChainRow(props: Props) {
   const trouble =
     wait?.sentence ?? (view?.tone === 'amber' ? view.sentence : claim && expansionStep(claim))
   return (
-    <div className="cu-chain" data-testid="claim-chain">
+    <div className="cu-chain cu-row" data-testid="claim-chain">
       <PodBox {...props} />
       <Arrow />
       <ClaimBox {...props} />

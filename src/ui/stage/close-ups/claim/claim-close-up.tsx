@@ -61,7 +61,7 @@ function Diagram({
   const isMarkAbsent =
     mark && !chains.some(({ volumeName }) => mark.item === undefined || mark.item === volumeName)
   return (
-    <div ref={ref} className="cu-claim">
+    <div ref={ref} className="cu-claim cu-table">
       <Heading
         title={object.kind === 'PersistentVolume' ? 'Volume' : undefined}
         cards={[subjectOf(object)]}
@@ -83,7 +83,7 @@ function Diagram({
         )}
       </Heading>
       {(isMarkAbsent || chains.length === 0) && (
-        <Box className="cu-claim-note" look="absent" data-lit={mark && true}>
+        <Box look="absent" data-lit={mark && true}>
           The applied object has no claim{mark && ` for ${mark.part} ${mark.item ?? ''}`}
         </Box>
       )}
@@ -113,7 +113,7 @@ interface DeletionsProps {
 function Deletions({ chains, mark, isHidden }: DeletionsProps) {
   const isAboutDeletion = mark && partsAt('deletions').includes(mark.part)
   return (
-    <ul className="cu-deletions" aria-label="What a deletion takes along">
+    <ul className="cu-deletions cu-flow" aria-label="What a deletion takes along">
       {deletionsOf(chains).map(({ subject, effect, rule }) => {
         const lit = litBy(mark, rule?.field ?? [])
         const isLit = 'data-lit' in lit

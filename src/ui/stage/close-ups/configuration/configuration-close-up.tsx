@@ -125,7 +125,7 @@ function Diagram(props: DiagramProps) {
   const [Icon, revealLabel] = isRevealed ? [EyeOff, 'Hide values'] : [Eye, 'Show values']
   const look = { lookup, isRevealed, isHidden, blindSpot, isAboutSource: source !== undefined }
   return (
-    <div ref={ref} className="cu-config" data-few={total <= 2 || undefined}>
+    <div ref={ref} className="cu-config cu-table" data-few={total <= 2 || undefined}>
       <Heading title={source?.kind} cards={object ? [subjectOf(object)] : []}>
         <b className="truncate">
           {!source && `of ${object?.kind} `}
@@ -148,7 +148,7 @@ function Diagram(props: DiagramProps) {
       </Heading>
       <Notes groups={groups} mark={mark} isImmutable={isImmutable} isHidden={isHidden} />
       {total > 0 && count <= LABELED_LINES_MAX && (
-        <div className="cu-config-labels cu-label">
+        <div className="cu-config-labels cu-label cu-row">
           <span>In the API</span>
           <span>In the pods</span>
         </div>
@@ -181,17 +181,15 @@ function Notes({ groups, mark, isImmutable, isHidden }: NotesProps) {
   return (
     <>
       {(isImmutable || mark?.part === 'immutable') && (
-        <Box className="cu-config-note" {...litBy(mark, 'immutable')}>
+        <Box {...litBy(mark, 'immutable')}>
           <code>immutable: {`${isImmutable}`}</code>{' '}
           {!isHidden &&
             (isImmutable ? 'The API refuses changes to its data.' : 'Its data can change.')}
         </Box>
       )}
-      {!mark && groups.length === 0 && (
-        <p className="cu-config-note">Its spec has no variable, ConfigMap or Secret.</p>
-      )}
+      {!mark && groups.length === 0 && <p>Its spec has no variable, ConfigMap or Secret.</p>}
       {mark && mark.part !== 'immutable' && !hasLit && (
-        <Box className="cu-config-note" look="absent" data-lit>
+        <Box look="absent" data-lit>
           The applied object has no {NOUNS[mark.part]}
           {mark.item && <code> {mark.item}</code>}.
         </Box>

@@ -56,7 +56,7 @@ export function KeyRow({ group, look }: Props) {
   const wanted = origin.type === 'field' ? bytesOf(origin.text) : value
   const outdated = lines.find((line) => line.isStale && line.value !== undefined)?.value
   return (
-    <div className="cu-key" data-testid="config-key">
+    <div className="cu-key cu-row" data-testid="config-key">
       <KeyBox group={group} look={look} outdated={outdated} />
       <Arrow />
       <ul>
@@ -65,7 +65,7 @@ export function KeyRow({ group, look }: Props) {
           <PodLine key={at} line={line} other={line.isStale ? wanted : outdated} look={look} />
         ))}
         {lines.length === 0 && (
-          <li className="cu-unused">
+          <li className="cu-box cu-flow" data-look="absent">
             {look.blindSpot ?? 'No pod has it as a variable or a file.'}
           </li>
         )}
@@ -79,13 +79,13 @@ function KeyBox({ group, look, outdated }: Props & { readonly outdated: Bytes | 
   const lit = { 'data-lit': isLit || undefined }
   if (origin.type === 'removed')
     return (
-      <Box look="absent" {...lit}>
+      <Box className="cu-flow" look="absent" {...lit}>
         No source has this key now
       </Box>
     )
   if (origin.type === 'field') {
     return (
-      <Box {...lit}>
+      <Box className="cu-flow" {...lit}>
         <small>{origin.field}</small>{' '}
         {origin.field !== 'serviceAccountToken' && (
           <code>{excerpt(bytesOf(origin.text), undefined)}</code>
@@ -106,7 +106,7 @@ function KeyBox({ group, look, outdated }: Props & { readonly outdated: Bytes | 
           : 'no such key'
   const isAbsent = value === undefined && stored !== 'unknown'
   return (
-    <Box look={isAbsent ? 'absent' : undefined} {...lit}>
+    <Box className="cu-flow" look={isAbsent ? 'absent' : undefined} {...lit}>
       <small>{look.isAboutSource ? 'data' : <Name>{`${source.kind} ${source.name}`}</Name>}</small>{' '}
       <span>
         {key !== undefined && stored !== 'missing' && (
@@ -149,7 +149,13 @@ function PodLine({ line, other, look }: LineProps) {
   const field = use.part === 'volume' ? `volume ${use.item}` : use.part
   const isOptional = use.origin.type === 'key' && use.origin.isOptional
   return (
-    <li data-hue={hue} data-lit={isLit || undefined} data-testid="config-line">
+    <li
+      className="cu-box cu-flow"
+      data-tone="hue"
+      data-hue={hue}
+      data-lit={isLit || undefined}
+      data-testid="config-line"
+    >
       <span>
         <b>
           <Name>{who ?? 'template'}</Name>

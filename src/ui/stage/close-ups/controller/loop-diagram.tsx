@@ -38,13 +38,13 @@ export function LoopDiagram({ loop }: { readonly loop: Loop }) {
       )}
       <CornerDownRight aria-hidden />
       {stopped ? (
-        <Box className="loop-action" look="off">
+        <Box className="loop-action cu-clipped" look="off">
           <Status tone="red">{capitalize(stopped)}</Status>
         </Box>
       ) : latest ? (
         <Box
           key={latest.time}
-          className="loop-action cu-new"
+          className="loop-action cu-new cu-clipped"
           tone={latest.isRefused ? 'red' : 'accent'}
           title={[latest.saw, latest.did].filter(Boolean).join(', so it ') + (latest.effect ?? '')}
         >
@@ -57,7 +57,7 @@ export function LoopDiagram({ loop }: { readonly loop: Loop }) {
           {compared && latest.saw && <small>It {latest.saw}</small>}
         </Box>
       ) : (
-        <Box className="loop-action" look={task ? undefined : 'absent'}>
+        <Box className="loop-action cu-clipped" look={task ? undefined : 'absent'}>
           {task ?? 'No recent action'}
         </Box>
       )}

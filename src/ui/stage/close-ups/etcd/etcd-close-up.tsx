@@ -3,6 +3,7 @@ import { Check, Crown, Database, Hand, Power, Snail } from 'lucide-react'
 import { type CSSProperties, Fragment } from 'react'
 import type { RaftInspection, RaftMember } from '../../../../lab/inspections/store-inspection'
 import type { MachineState } from '../../../../lab/state'
+import type { Tone } from '../../../kinds/kind'
 import { useInspection } from '../../../session/engine/use-inspection'
 import { useLab } from '../../../session/sources/hooks'
 import { hidesMachineFaults, spoilersStore } from '../../../session/teaching/spoilers'
@@ -17,6 +18,12 @@ const ROLE_ICONS = {
   down: Power,
   follower: Database,
   learner: Database,
+}
+
+const ROLE_TONES: { readonly [role in RaftMember['role']]?: Tone } = {
+  leader: 'amber',
+  candidate: 'blue',
+  'pre-candidate': 'blue',
 }
 
 const PRE_VOTE_TEXT =
@@ -42,7 +49,7 @@ export default function EtcdCloseUp() {
         ) : (
           <>
             <span className="truncate">{electionText(rows)}</span>
-            <small className="raft-legend">
+            <small className="raft-legend cu-line cu-aside">
               <i className="raft-entry" /> committed
               <i className="raft-entry" data-state="uncommitted" /> not yet
             </small>
@@ -102,6 +109,7 @@ function Member({ member, row, power, delay }: MemberProps) {
       className="raft-member"
       data-testid="raft-member"
       data-role={role}
+      tone={ROLE_TONES[role]}
       look={isDown ? 'off' : undefined}
       title={isTrial ? PRE_VOTE_TEXT : undefined}
       style={{ gridRow: row + 2 }}
@@ -135,32 +143,30 @@ function Tally({ side, voters, needed, gridRow }: TallyProps) {
       tone={showsNeeded ? tone : 'grey'}
       style={{ gridRow }}
     >
-      <div>
-        {showsNeeded && <strong>{verdict}</strong>}
-        <span className="raft-seats" aria-hidden>
-          {seats.map((seat) => (
-            <i
-              key={seat}
-              data-taken={seat <= connected}
-              data-majority={showsNeeded && seat === needed}
-            >
-              {hasLeader && seat === 1 && <Crown />}
-              {seat <= votes && <Check strokeWidth={3} />}
-            </i>
-          ))}
-        </span>
-        <p className="raft-count">
+      {showsNeeded && <strong>{verdict}</strong>}
+      <span className="raft-seats" aria-hidden>
+        {seats.map((seat) => (
+          <i
+            key={seat}
+            data-taken={seat <= connected}
+            data-majority={showsNeeded && seat === needed}
+          >
+            {hasLeader && seat === 1 && <Crown />}
+            {seat <= votes && <Check strokeWidth={3} />}
+          </i>
+        ))}
+      </span>
+      <p className="raft-count">
+        <span>
+          <b>{`${connected} of ${voters}`}</b> in contact{showsNeeded && ','}
+        </span>{' '}
+        {showsNeeded && (
           <span>
-            <b>{`${connected} of ${voters}`}</b> in contact{showsNeeded && ','}
-          </span>{' '}
-          {showsNeeded && (
-            <span>
-              <span className="raft-long">a majority </span>needs <b>{needed}</b>
-            </span>
-          )}
-        </p>
-        {showsNeeded && <b className="raft-leadership">{leadership}</b>}
-      </div>
+            <span className="raft-long">a majority </span>needs <b>{needed}</b>
+          </span>
+        )}
+      </p>
+      {showsNeeded && <b className="raft-leadership">{leadership}</b>}
     </Box>
   )
 }

@@ -59,7 +59,11 @@ export default function LabelsCloseUp({ closeUp }: { readonly closeUp: CloseUp<'
   const missing =
     !subject && target?.name && `${resolveResource(target.resource)?.kind} ${target.name}`
   return (
-    <div ref={ref} className="cu-labels" data-few={rows.length <= FEW_ROWS_MAX || undefined}>
+    <div
+      ref={ref}
+      className="cu-labels cu-table"
+      data-few={rows.length <= FEW_ROWS_MAX || undefined}
+    >
       <Heading cards={subject ? [subjectOf(subject)] : []}>
         <small className="cu-aside truncate">in namespace {namespace}</small>
         <LastKnown />

@@ -54,14 +54,14 @@ function ColumnHead({ column, isLit }: { readonly column: Column; readonly isLit
   const { kind = 'Your selector' } = object ?? {}
   return (
     <th scope="col" data-testid="labels-column">
-      <Box data-lit={isLit || undefined}>
+      <Box className="cu-flow" data-lit={isLit || undefined}>
         <span>
           <small title={kind}>{SHORT_KINDS[kind] ?? kind}</small>{' '}
           <b>
             <Name>{object?.metadata.name}</Name>
           </b>
         </span>
-        <span className="cu-labels-list">
+        <span className="cu-flow">
           {terms && <small>{part === 'selector' ? 'selects' : part}</small>}
           {[...new Set(terms)].map((term) => (
             <code key={term} className="cu-pair" title={term}>
@@ -90,7 +90,7 @@ function LabelsRow({ row, input }: { readonly row: Row; readonly input: LabelsIn
         </Box>
       </th>
       <td>
-        <span className="cu-labels-list">
+        <span className="cu-flow">
           {labels.map(({ key, value, isLit }) =>
             pod ? (
               <LabelButton key={key} pod={pod} labelKey={key} isLit={isLit} />
@@ -149,7 +149,7 @@ function CellView({ cell: { isMatch, isException, text } }: { readonly cell: Cel
   const tone = isException ? 'amber' : isMatch ? 'green' : 'grey'
   return (
     <td data-testid="labels-cell" data-match={isMatch}>
-      <span className="cu-labels-cell" data-tone={tone}>
+      <span className="cu-labels-cell cu-line" data-tone={tone}>
         {isMatch !== undefined && <Icon aria-hidden />}
         {text}
       </span>

@@ -26,7 +26,7 @@ export function ContainerBox({ model, hasFiles }: Props) {
         tone={tone === 'red' ? tone : undefined}
         look={isRunning || tone === 'red' ? undefined : 'absent'}
       >
-        <p className="cu-container-head" data-noun="container">
+        <p className="cu-container-head cu-flow" data-noun="container">
           <Container aria-hidden />
           <b className="truncate">{container.name}</b>
           <small>
@@ -35,14 +35,14 @@ export function ContainerBox({ model, hasFiles }: Props) {
           <Status tone={tone}>{word}</Status>
         </p>
         {(restarts > 0 || probes.length > 0) && (
-          <p className="cu-checks">
+          <p className="cu-checks cu-flow">
             <Restarts model={model} />
             {probes.map((probe) => (
               <Probe key={probe.type} probe={probe} />
             ))}
           </p>
         )}
-        <p className="cu-own-files">
+        <p className="cu-own-files cu-line">
           <small className="truncate" title={container.image}>
             <span>{isRunning && hasFiles ? 'Own files, from ' : 'Image '}</span>
             <b>{shortImage(container.image ?? '')}</b>
@@ -117,7 +117,7 @@ interface FilesProps {
 /** As many of the files as fit on one line. */
 export function Files({ files }: FilesProps) {
   return (
-    <span className="cu-files">
+    <span className="cu-files cu-flow">
       {files.map(({ path, isDeleted }) => {
         const Icon = isDeleted ? FileX : path.endsWith('/') ? Folder : File
         return (

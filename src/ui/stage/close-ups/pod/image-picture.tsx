@@ -78,7 +78,7 @@ export function ImagePicture({ object, container, pods }: Props) {
     `${shape} ${sentence} ${newest} ${computer}`,
   )
   return (
-    <div ref={ref} className="cu-image" data-workload={object.kind !== 'Pod' || undefined}>
+    <div ref={ref} className="cu-image cu-table" data-workload={object.kind !== 'Pod' || undefined}>
       <Heading title="Image" cards={[subjectOf(object)]}>
         <code className="truncate" title={image}>
           <b>{image}</b>
@@ -90,7 +90,7 @@ export function ImagePicture({ object, container, pods }: Props) {
         {toggle}
       </Heading>
       <Box data-lit data-testid="close-up-image">
-        <div className="cu-image-sources">
+        <div className="cu-image-sources cu-stack">
           <Registry image={image} registry={inspection?.registry} newest={newest}>
             {isSimulated ? isHidden && 'Hidden for now' : "Kubarium doesn't ask real registries."}
           </Registry>
@@ -143,7 +143,7 @@ function Registry({ image, registry, newest, children }: RegistryProps) {
   const [host] = splitRegistry(image)
   const state = useLab((lab) => stateOfRegistry(lab?.registries ?? [], host), [host])
   return (
-    <Box look={registry ? undefined : 'absent'} data-testid="image-registry">
+    <Box className="cu-stack" look={registry ? undefined : 'absent'} data-testid="image-registry">
       <span className="truncate" title={host}>
         <b>Registry</b> <small>{host}</small>
       </span>{' '}
@@ -173,12 +173,16 @@ interface WorkerProps {
 function Worker({ row: { nodes, cache, skipsPull, groups }, newest, isInspected }: WorkerProps) {
   const has = nodes.length > 1 ? 'have' : 'has'
   return (
-    <li data-testid="image-worker">
-      <small className="cu-image-pull">
+    <li className="cu-row" data-testid="image-worker">
+      <small className="cu-line">
         {skipsPull ? <Ban aria-hidden /> : nodes[0] && <ArrowRight aria-hidden />}
         {skipsPull && "won't pull"}
       </small>{' '}
-      <Box look={typeof cache === 'object' ? undefined : 'absent'} title={nodes.join(', ')}>
+      <Box
+        className="cu-line"
+        look={typeof cache === 'object' ? undefined : 'absent'}
+        title={nodes.join(', ')}
+      >
         <b className="truncate">
           {nodes.length > 1 ? formatCount(nodes.length, 'worker') : (nodes[0] ?? 'No node yet')}
         </b>{' '}
@@ -191,11 +195,11 @@ function Worker({ row: { nodes, cache, skipsPull, groups }, newest, isInspected 
         )}
       </Box>{' '}
       <span>{groups.length > 0 && <ArrowRight aria-hidden />}</span>
-      <div className="cu-image-pods">
+      <div className="cu-stack">
         {groups.map(({ run: { digest, otherImage, status }, pods }) => {
           const names = pods.map(({ metadata }) => metadata.name)
           return (
-            <Box key={names[0]} title={names.join(', ')}>
+            <Box key={names[0]} className="cu-line" title={names.join(', ')}>
               <b>{formatCount(pods.length, 'pod')}</b>{' '}
               {!status && <small>{pods.length > 1 ? 'run' : 'runs'}</small>}{' '}
               {digest && <Version digest={digest} newest={newest} />}

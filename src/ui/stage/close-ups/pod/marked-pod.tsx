@@ -25,13 +25,13 @@ export function MarkedPod({ pod, model, mark, template, note }: Props) {
   const wanted = template && podFigure(template, podModel(template), { mark, isHidden }).value
   const lastLine = isHidden ? undefined : marked.actual?.lastLine
   return (
-    <div className="cu-marked-pod">
-      <div className="cu-pod-strip">
-        <ul aria-label="Containers" hidden={note !== undefined}>
+    <div className="cu-marked-pod cu-stack">
+      <div className="cu-pod-strip cu-line">
+        <ul className="cu-line" aria-label="Containers" hidden={note !== undefined}>
           {model.containers.map((each) => (
             <li
               key={each.container.name}
-              className="cu-box"
+              className="cu-box cu-line"
               title={`${each.container.name}: ${each.word}`}
               aria-current={each === marked || undefined}
             >

@@ -166,8 +166,12 @@ function PodDiagram({ pod, model, isOff }: DiagramProps) {
   const hasFiles = volumes.length > 0 || containers.some(({ contents }) => contents?.changes.length)
   const columns = Math.max(containers.length, volumes.length)
   return (
-    <div className="cu-pod" style={{ '--columns': columns } as CSSProperties}>
-      <Box className="cu-address" look={addresses && !isOff ? undefined : 'absent'}>
+    <div
+      className="cu-pod"
+      data-few={(volumes.length === 0 && columns <= 2) || undefined}
+      style={{ '--columns': columns } as CSSProperties}
+    >
+      <Box className="cu-address cu-line" look={addresses && !isOff ? undefined : 'absent'}>
         <Network aria-hidden />
         {addresses ? `${hostNetwork ? "Node's " : ''}IP address ` : 'No IP address reported'}
         <b className="truncate">{addresses}</b>
@@ -185,7 +189,7 @@ function PodDiagram({ pod, model, isOff }: DiagramProps) {
           <ul aria-label="Volumes" style={gridOf(volumeWidths)}>
             {volumes.map(({ name, kind, source = '', files }) => (
               <li key={name} data-testid="close-up-volume" data-name={name}>
-                <Box className="cu-volume" title={`${kind} ${source}`}>
+                <Box className="cu-volume cu-line" title={`${kind} ${source}`}>
                   <HardDrive aria-hidden />
                   <span className="truncate">
                     <span className="cu-wide">Volume </span>

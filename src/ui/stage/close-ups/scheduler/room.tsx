@@ -63,18 +63,23 @@ export function Room(props: Props) {
     mark && explains ? PLACEMENTS[mark.part].factsOn(node, { pod, nodes, podsByNode }) : []
   const rule = mark && PLACEMENTS[mark.part].ruleOf(pod.spec, mark)
   return (
-    <div className="room" data-resource={resource}>
+    <div className="room cu-table" data-resource={resource}>
       {rule && (
-        <Box className="room-rule" {...litBy(mark, mark.part)}>
+        <Box className="cu-flow" {...litBy(mark, mark.part)}>
           <b>{mark.part}</b> <code>{rule.values.join('; ') || 'not set in this pod'}</code>{' '}
           {explains && rule.values.length > 0 && <small>{rule.sentence}</small>}
         </Box>
       )}
       {rows.map((row) => (
-        <div key={row.node.metadata.name} data-testid="room-row" data-node={row.node.metadata.name}>
+        <div
+          key={row.node.metadata.name}
+          className="cu-row"
+          data-testid="room-row"
+          data-node={row.node.metadata.name}
+        >
           <b title={row.node.metadata.name}>{shortMachineName(row.node.metadata.name)}</b>
           <Bar row={row} scale={scale} shown={pod} />
-          <span className="room-notes">
+          <span className="room-notes cu-flow">
             {factsOf(row).map((fact) => (
               <span key={fact} className="cu-tag" data-tone="accent">
                 {fact}
@@ -84,7 +89,7 @@ export function Room(props: Props) {
           </span>
         </div>
       ))}
-      <div data-testid="room-pod">
+      <div className="cu-row" data-testid="room-pod">
         <b className={pod.metadata.uid && !pod.spec.nodeName ? 'text-amber' : ''}>
           {pod.metadata.uid ? (pod.spec.nodeName ? 'This pod' : 'Pending') : 'No pod'}
         </b>
@@ -95,7 +100,7 @@ export function Room(props: Props) {
             <small>requests no {resource}</small>
           )}
         </span>
-        <span className="room-notes">{outcomeText(props)}</span>
+        <span className="room-notes cu-flow">{outcomeText(props)}</span>
       </div>
       {(blindSpot || omitted) && <small>{blindSpot ?? `No row for ${omitted}`}</small>}
     </div>
@@ -142,7 +147,7 @@ function Bar({ row: { pods, total }, scale, shown }: BarProps) {
     <span className="room-bar" style={isList ? {} : { width: percent(total, amountMax) }}>
       {system > 0 && !isList && (
         <span
-          className="room-block"
+          className="cu-segment"
           data-hue="0"
           title={`System pods: ${requestText(resource, system)}`}
           style={{ width: percent(system, total) }}
@@ -180,7 +185,7 @@ function Block({ pod, scale: { resource, showsPriority }, whole, isShown }: Bloc
   const detail = showsPriority && priority !== undefined ? `priority ${priority}` : size
   return (
     <span
-      className="room-block"
+      className="cu-segment"
       data-hue={usePodHue(pod)}
       data-shown={isShown || undefined}
       title={`${pod.metadata.name} ${size}`}

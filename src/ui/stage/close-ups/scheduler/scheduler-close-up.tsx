@@ -155,7 +155,7 @@ function Cycle({ pod, inspection, isActive }: CycleProps) {
       {decision?.evaluated ? (
         <Nodes decision={decision} />
       ) : (
-        <Box className="cycle-note" look={isActive || node ? 'absent' : 'off'}>
+        <Box look={isActive || node ? 'absent' : 'off'}>
           {inspection && (decision?.message ?? undecidedText(pod, { isActive, isPreassigned }))}
         </Box>
       )}
@@ -184,7 +184,7 @@ function BoundBy({ pod, machine }: { readonly pod: Pod; readonly machine: string
   )
   const hasAll = replicas.length > 1 && replicas.every(({ metadata }) => bound.has(metadata.uid))
   return (
-    <small className="cycle-by">
+    <small className="cu-aside">
       {machine} bound {hasAll ? `all ${replicas.length} replicas` : 'it'}
     </small>
   )
@@ -199,12 +199,13 @@ function Nodes({ decision }: { readonly decision: SchedulingDecision }) {
   const leadMax = (decision.scores[0]?.total ?? 0) - shared
   return (
     <div className="cycle-nodes">
-      <p className="cu-label">
+      <p className="cu-row cu-label">
         <span /> <span>1. Filter</span> {decision.feasible > 0 && <span>2. Score</span>}
       </p>
       {rows.map(({ nodes: [name, ...others], reason, total, leads }) => (
         <Box
           key={name}
+          className="cu-row"
           tone={name === decision.node ? 'green' : undefined}
           title={reason}
           data-testid="node-row"
@@ -226,6 +227,7 @@ function Nodes({ decision }: { readonly decision: SchedulingDecision }) {
                     lead > 0 && (
                       <small
                         key={plugins[index]}
+                        className="cu-segment"
                         data-hue={(index % 6) + 1}
                         title={`${plugins[index]} +${lead}`}
                         style={{ flexGrow: lead / leadMax }}
@@ -240,7 +242,7 @@ function Nodes({ decision }: { readonly decision: SchedulingDecision }) {
           )}
         </Box>
       ))}
-      <small className="cycle-legend">
+      <small className="cycle-legend cu-flow">
         <span>{omitted}</span>
         {plugins.map((plugin, index) => (
           <span key={plugin} data-hue={(index % 6) + 1} title={plugin}>
@@ -248,7 +250,7 @@ function Nodes({ decision }: { readonly decision: SchedulingDecision }) {
           </span>
         ))}
       </small>
-      {explainsRoom && <small className="cycle-rule">{FREE_ROOM_RULE}</small>}
+      {explainsRoom && <small className="cu-aside">{FREE_ROOM_RULE}</small>}
     </div>
   )
 }

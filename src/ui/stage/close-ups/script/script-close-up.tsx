@@ -46,13 +46,13 @@ export function ScriptCloseUp({ replicas, cards }: ScriptView) {
         )}
       </Heading>
       <div className="script">
-        <div className="script-replicas">
+        <div className="script-replicas cu-stack">
           {replicas.map((replica) => (
             <ReplicaBox key={replica.name} replica={replica} keysMax={keysMax} />
           ))}
         </div>
         <Arrow />
-        <div className="script-work">
+        <div className="cu-stack">
           {problem && (
             <Box tone="red" data-testid="script-problem" title={problem.message}>
               <p className="line-clamp-3 wrap-anywhere">
@@ -70,7 +70,7 @@ export function ScriptCloseUp({ replicas, cards }: ScriptView) {
                 <span>Sent to the API</span>
                 <span>Result</span>
               </div>
-              <div className="script-rows">
+              <div className="script-rows cu-clipped">
                 {rows.map((row) => (
                   <Row key={row.pod + row.key + row.startedAt} row={row} namesPod={namesPod} />
                 ))}
@@ -88,7 +88,7 @@ function ReplicaBox({ replica, keysMax }: { readonly replica: Replica; readonly 
   const isActive = report?.state === 'running'
   return (
     <Box look={isActive ? undefined : tone === 'red' ? 'off' : 'absent'}>
-      <p data-testid="script-state" title={name}>
+      <p className="cu-flow" data-testid="script-state" title={name}>
         <Status tone={tone}>{word}</Status> <small>{shortName(name)}</small>
       </p>
       {isActive ? <Queue report={report} keysMax={keysMax} /> : <small>{note}</small>}
@@ -102,12 +102,12 @@ function Queue({ report, keysMax }: { readonly report: ScriptReport; readonly ke
   const hasFailed = (key: string) =>
     reconciles.find((each) => each.key === key)?.outcome === 'failed'
   return (
-    <div className="script-queue" data-testid="script-queue">
+    <div className="script-queue cu-stack" data-testid="script-queue">
       <span className="cu-label">
         Queue: {queueLength > 0 ? formatCount(queueLength, 'key') : 'empty'}
       </span>
       {queue.slice(0, keysMax).map(({ key, dueAt }) => (
-        <Box key={key} tone={hasFailed(key) ? 'red' : 'blue'} title={key}>
+        <Box key={key} className="cu-line" tone={hasFailed(key) ? 'red' : 'blue'} title={key}>
           <b className="truncate">{keyText(key)}</b>{' '}
           {dueAt !== undefined && (
             <small>

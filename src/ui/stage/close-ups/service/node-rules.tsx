@@ -22,7 +22,7 @@ export function NodeRulesColumn({ service }: { readonly service: string }) {
   return (
     <>
       <Arrow />
-      <div className="cu-service-column cu-rules">
+      <div className="cu-service-column cu-rules cu-stack">
         <p className="cu-label truncate">Rules on each node</p>
         {shown.map((node) => (
           <NodeRow key={node.machine} node={node} />
@@ -48,6 +48,7 @@ function NodeRow({ node }: { readonly node: NodeRules }) {
   const shown = targets?.slice(0, targetCount > targets.length ? TARGETS_MAX : undefined) ?? []
   return (
     <Box
+      className="cu-line"
       tone={state === 'stale' ? 'amber' : undefined}
       look={state === 'off' ? 'off' : undefined}
       data-testid="node-rules"
@@ -57,7 +58,7 @@ function NodeRow({ node }: { readonly node: NodeRules }) {
       <b className="w-[4.7em] flex-none truncate text-left" dir="rtl" title={machine}>
         <bdi>{shortMachineName(machine).replace(/.*…/, '…')}</bdi>
       </b>
-      <span className="cu-targets">
+      <span className="cu-targets cu-line">
         {shown.map(({ ip, isStale }) => {
           const Tag = isStale ? 's' : 'b'
           return (

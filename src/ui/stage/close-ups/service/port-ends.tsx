@@ -70,7 +70,7 @@ export function PortEnds({ ends: all, absence }: Props) {
     hasPolicy && explains && 'A NetworkPolicy may block callers',
   ].filter(Boolean)
   return (
-    <div className="path-column path-ends">
+    <div className="cu-stack path-ends">
       {rows
         .filter((row) => kept.includes(row))
         .map(({ end, listening }) => (

@@ -63,7 +63,7 @@ export function PortPath(props: ServiceProps & { readonly declared: Declared | u
   const isHeadless = clusterIP === 'None'
   return (
     <div className="path">
-      <p className="path-fields">
+      <p className="path-fields cu-flow">
         {declared ? (
           <DeclaredField declared={declared} service={service} />
         ) : (
@@ -82,6 +82,7 @@ export function PortPath(props: ServiceProps & { readonly declared: Declared | u
               <button
                 key={itemOf(one)}
                 type="button"
+                className="btn btn-quiet cu-button"
                 aria-pressed={one === port}
                 onClick={() => choose(itemOf(one))}
               >
@@ -92,7 +93,7 @@ export function PortPath(props: ServiceProps & { readonly declared: Declared | u
           </Field>
         )}
       </p>
-      <div className="path-column path-callers">
+      <div className="cu-stack path-callers">
         {!isHeadless && <FromOutside service={service} port={port} mark={mark} />}
         <FromPod service={service} port={port} mark={mark} />
       </div>
@@ -240,7 +241,7 @@ function DeclaredField({
       `${portText(containerPort, protocol)}${name ? ` (${name})` : ''}`,
   )
   return (
-    <span className="path-declared" data-lit>
+    <span className="cu-box" data-lit>
       <Field name="containerPort">{texts.join(', ') || undefined}</Field>{' '}
       {explains && <small>{declaredSentence(declared, service)}</small>}
     </span>
@@ -269,7 +270,7 @@ export function DeclaredPorts({
           {workload.kind} {workload.metadata.name}
         </b>
       </Heading>
-      <p className="path-fields">
+      <p className="path-fields cu-flow">
         <DeclaredField declared={declared} />
       </p>
       <Box className="path-callers">
@@ -296,7 +297,7 @@ export function Alias({ service, mark }: ServiceProps) {
     containerPort: undefined,
   }
   return (
-    <div className="cu-alias">
+    <div className="cu-alias cu-flow">
       <Field name="type" mark={mark}>
         {type}
       </Field>

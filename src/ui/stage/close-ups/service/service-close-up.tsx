@@ -133,9 +133,9 @@ function PodColumn({ service }: { readonly service: Service }) {
   const selector = selectorTerms(service).join(', ')
   const summary = blindSpot ? UNKNOWN_ENDPOINTS : endpointsText(endpoints ?? [])
   return (
-    <div className="cu-service-column">
+    <div className="cu-service-column cu-stack">
       <p className="cu-service-row">
-        <span className="cu-selector">
+        <span className="cu-selector cu-line">
           <span className="cu-label">{selector ? 'Pods with' : 'No selector'}</span>
           {selector && (
             <button
@@ -170,7 +170,11 @@ function PodColumn({ service }: { readonly service: Service }) {
           {moreCount} more {selector ? 'selected pods' : 'endpoints'}
         </small>
       )}
-      {shown.length === 0 && <Box look="absent">{summary}</Box>}
+      {shown.length === 0 && (
+        <Box className="cu-line" look="absent">
+          {summary}
+        </Box>
+      )}
     </div>
   )
 }
@@ -180,7 +184,7 @@ function PodBox({ pod }: { readonly pod: Pod }) {
   const nodeReady = useValue(viewsOf(useSession()).nodeReady)
   const view = podView(pod, { nodeReady: nodeReady[pod.spec.nodeName ?? ''] })
   return (
-    <Box title={pod.metadata.name}>
+    <Box className="cu-line" title={pod.metadata.name}>
       <Cube look={cubeOf(view)} size={16} />
       <b className="cu-pod-name">
         <span className="truncate">{head}</span>
@@ -207,7 +211,7 @@ function EndpointBox({
   const requests = failed ? `${failed} failed` : served
   return (
     <Box
-      className="col-3"
+      className="col-3 cu-line"
       tone={ready ? 'hue' : tone}
       look={isOff ? 'off' : ready ? undefined : 'absent'}
       title={address}
