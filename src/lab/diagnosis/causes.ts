@@ -1,5 +1,6 @@
 // Every cause of the diagnosis. The type `Cause` follows from these tables, so no cause can lack its row.
 
+import { callCauses } from './call-causes'
 import type { CauseRow, CauseTraits, CauseWait, Wording } from './cause-row'
 import { containerCauses } from './container-causes'
 import { controlPlaneCauses } from './control-plane-causes'
@@ -7,6 +8,7 @@ import { machineCauses } from './machine-causes'
 import { referenceCauses } from './reference-causes'
 import { schedulingCauses } from './scheduling-causes'
 import { slownessCauses } from './slowness'
+import { storageCauses } from './storage-causes'
 import { curlyWord } from './wording'
 import { workloadCauses } from './workload-causes'
 
@@ -18,6 +20,8 @@ const causes = {
   ...schedulingCauses,
   ...containerCauses,
   ...referenceCauses,
+  ...callCauses,
+  ...storageCauses,
 }
 
 type Causes = typeof causes

@@ -1,9 +1,9 @@
-// The causes that lie between objects: references, endpoints, routes, claims and metrics.
+// The causes that lie between objects: references, endpoints, routes and metrics.
 
 import { parseIpv4 } from '../../std/ipv4'
 import { formatCount, formatList } from '../explanations/words'
 import { type LostForward, lostForwardText } from '../traffic/port-forward'
-import { row, type Table, waitingFor, waitingForMachines } from './cause-row'
+import { row, type Table, waitingForMachines } from './cause-row'
 import { type Names, names, namesMax, type On, quote } from './wording'
 
 type Remedy = { readonly command: string | undefined }
@@ -33,46 +33,6 @@ export const referenceCauses = {
     ],
     isMendable: true,
   }),
-  notOperated: ({ name }: { name: string }) => [
-    `needs ${name}`,
-    `Service ${name} doesn't exist. An operator may create it.`,
-  ],
-  /** A remark. */
-  localDatabase: row({
-    words: ({ workload, setting, host }: { workload: string; setting: string; host: string }) => [
-      `${host} is this pod`,
-      `${setting || 'An argument'} names ${host}, but the pod of ${workload} has no database container. Use the name of the database's Service.`,
-    ],
-    marksField: true,
-    warns: 'whenTouched',
-  }),
-  /** A remark. */
-  unsetDatabase: row({
-    words: ({ workload }: { workload: string }) => [
-      'no database',
-      `${workload} needs a database, but has no variable WORDPRESS_DB_HOST that names one.`,
-    ],
-    marksField: true,
-    warns: 'whenTouched',
-  }),
-  /** A remark. `variable` is undefined for a known program's database. */
-  missingHost: row({
-    words: ({
-      workload,
-      host,
-      variable,
-    }: {
-      workload: string
-      host: string
-      variable?: string
-    }) => [
-      'no such Service',
-      `${workload} ${variable ? `has the host ${host} in ${variable}` : `looks for its database at ${host}`}, but no Service in its namespace has that name.`,
-    ],
-    marksField: true,
-    warns: 'whenTouched',
-    isMendable: true,
-  }),
   /** A remark. */
   guessedPort: row({
     words: (ports: { service: string; targetPort: number; containerPort: number }) => [
@@ -81,22 +41,6 @@ export const referenceCauses = {
     ],
     marksField: true,
     warns: 'whenTouched',
-  }),
-  /** A remark. */
-  unseenCalls: row({
-    words: ({ service }: { service: string }) => [
-      'no endpoints',
-      `Service ${service} has no pods, and Kubarium can't see whether your code calls it.`,
-    ],
-    warns: 'whenNew',
-  }),
-  /** No setting names `host`, which is the program's default. */
-  noDatabase: row({
-    words: ({ container, host }: { container: string; host: string }) => [
-      'no database',
-      `Container ${container} needs a database. It calls its default, ${host}, and no Service has that name.`,
-    ],
-    isMendable: true,
   }),
   /** `noun` is `key`, `port` or `listener`. */
   missingPart: row({
@@ -165,22 +109,6 @@ export const referenceCauses = {
     'link cut',
     `Requests from ${machine} to its pod on ${other} fail, because that link is cut.`,
   ],
-  policyBlocks: row({
-    words: ({ policy, caller, target }: { policy: string; caller: string; target: string }) => [
-      'blocked by policy',
-      `NetworkPolicy ${policy} blocks the calls of ${caller} to ${target}.`,
-    ],
-    sparesOtherCallers: true,
-    isMendable: true,
-  }),
-  /** A remark. */
-  policyDropped: row({
-    words: (drop: { policy: string; caller: string; target: string | undefined }) => [
-      'request dropped',
-      `NetworkPolicy ${drop.policy} has dropped a request from ${drop.caller}${drop.target ? ` to ${drop.target}` : ''}.`,
-    ],
-    warns: 'whenNew',
-  }),
   forwardLost: ({ forward }: { forward: LostForward }) => ['ended', lostForwardText(forward)],
   noIngressClass: row({
     words: () => [
@@ -251,27 +179,6 @@ export const referenceCauses = {
     'no DNS names',
     `${it} gets no DNS names for its pods, because its ${field} is ${name}, and no Service has that name.${meant ? ` The headless Service is called ${meant}.` : ''}`,
   ],
-  /** The words of `explain/storage`. */
-  storage: row({
-    words: ({ brief, sentence }: { brief: string; sentence: string }) => [brief, sentence],
-    isMendable: true,
-    waitsFor: () => waitingFor('a volume'),
-  }),
-  binding: row({
-    words: ({ claim }: { claim: string }) => [
-      'Binding',
-      `Claim ${claim} is being bound to a volume.`,
-    ],
-    isBrief: true,
-  }),
-  /** `difference` is a predicate such as `has only 1Gi`. */
-  volumeMismatch: row({
-    words: (near: { claim: string; volume: string; difference: string }) => [
-      'No matching volume',
-      `No volume matches claim ${near.claim}. ${near.volume} ${near.difference}.`,
-    ],
-    isMendable: true,
-  }),
   noMetrics: row({
     words: ({ brief, reason }: { brief: string; reason: string }) => [
       brief,
