@@ -1,4 +1,5 @@
-import type { Pod, Secret, Service } from '../../api/generated/core-v1'
+import type { Pod, Secret, Service, ServicePort } from '../../api/generated/core-v1'
+import { matchesBackendPort } from '../../api/machinery/ingress-port'
 import type { KubeObject } from '../../api/object'
 import type { FieldPath } from '../../lab/diagnosis/diagnosis'
 import { isListedSecret } from '../../lab/host/attachment'
@@ -31,6 +32,14 @@ export function partFields(object: KubeObject, noun: Part['noun']): readonly Fie
   return containersAt(object)
     .filter(([{ restartPolicy }, at]) => at.at(-2) === 'containers' || restartPolicy === 'Always')
     .flatMap(([, at]) => namesAndNumbers([...at, 'ports'], 'containerPort'))
+}
+
+/** Returns the port of a Service that ingress-nginx uses for a part. Undefined if it finds none. */
+export function nginxPortFor(target: KubeObject | undefined, part: Part): ServicePort | undefined {
+  if (!part.isIngressBackend) return undefined
+  return (target as Service | undefined)?.spec?.ports?.find((port) =>
+    matchesBackendPort(port, part.value),
+  )
 }
 
 /** Returns an object's keys, ports or listeners. Undefined if any value may be valid. */

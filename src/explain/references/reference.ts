@@ -9,6 +9,8 @@ export interface Part {
   readonly noun: 'key' | 'port' | 'listener'
   readonly value: string | number
   readonly path: FieldPath
+  /** True for the port of an Ingress's backend. */
+  readonly isIngressBackend?: true
 }
 
 interface BaseReference {

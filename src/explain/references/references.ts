@@ -12,7 +12,7 @@ import type { FieldPath } from '../../lab/diagnosis/diagnosis'
 import { typeOf } from './object-type'
 import { podSpecReferences } from './pod-spec-references'
 import { templateOf } from './pod-template'
-import { itemsAt, type NameReference, partAt, type Reference } from './reference'
+import { itemsAt, type NameReference, type Part, partAt, type Reference } from './reference'
 
 type References = Iterable<Reference>
 
@@ -122,7 +122,9 @@ function* backendReferences(
   // For the AWS Load Balancer Controller, such a backend names an annotation instead of a Service.
   if (port?.name === 'use-annotation') return
   const field = port?.name ? 'name' : 'number'
-  const parts = partAt('port', port?.[field], [...at, 'service', 'port', field])
+  const parts = partAt('port', port?.[field], [...at, 'service', 'port', field]).map(
+    (part): Part => ({ ...part, isIngressBackend: true }),
+  )
   yield {
     relation: 'routes',
     type: 'Service',

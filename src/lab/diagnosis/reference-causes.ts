@@ -117,6 +117,14 @@ export const referenceCauses = {
     ],
     isMendable: true,
   }),
+  /** A remark. */
+  targetPortAsBackend: row({
+    words: (ports: { service: string; targetPort: string; port: number }, _, it) => [
+      `port ${ports.port}, not ${ports.targetPort}`,
+      `${it} names ${ports.targetPort}, which is the targetPort of Service ${ports.service}. ingress-nginx accepts that, but other controllers need the Service's port, ${ports.port}.`,
+    ],
+    marksField: true,
+  }),
   routeRejected: row({
     words: ({ message }: { message: string }) => [
       'not accepted',

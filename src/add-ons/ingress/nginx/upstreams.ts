@@ -1,5 +1,6 @@
-import type { Service, ServicePort } from '../../../api/generated/core-v1'
+import type { Service } from '../../../api/generated/core-v1'
 import type { Ingress, IngressBackend } from '../../../api/generated/networking-v1'
+import { matchesBackendPort } from '../../../api/machinery/ingress-port'
 import { type Endpoint, readyEndpoints, type ServiceLookup } from '../endpoints'
 import type { Affinity, Canary, Settings } from './settings'
 
@@ -86,7 +87,7 @@ function describeMissingBackend(
   port: string,
 ): string | undefined {
   if (!service) return `Service ${key} doesn't exist`
-  const hasPort = service.spec?.ports?.some((servicePort) => matchesPort(servicePort, port))
+  const hasPort = service.spec?.ports?.some((servicePort) => matchesBackendPort(servicePort, port))
   return hasPort ? undefined : `Service ${key} has no port ${port}`
 }
 
@@ -99,7 +100,7 @@ function endpointsOf(
   const key = `${namespace}/${name}`
   const service = backends.service(key)
   const backendPort = String(port?.name || port?.number || '')
-  const found = service?.spec?.ports?.find((port) => matchesPort(port, backendPort))
+  const found = service?.spec?.ports?.find((port) => matchesBackendPort(port, backendPort))
   const { clusterIP, externalName, type } = service?.spec ?? {}
   if (type === 'ExternalName' && externalName) {
     const target = found?.targetPort ?? found?.port ?? port?.number
@@ -110,12 +111,4 @@ function endpointsOf(
     return [{ host: clusterIP, port: found.port }]
   }
   return readyEndpoints(found, backends.slices(key))
-}
-
-/**
- * Whether a Service port matches an Ingress backend's port name or number. ingress-nginx also
- * accepts the `targetPort`.
- */
-function matchesPort({ name, port, targetPort }: ServicePort, backendPort: string): boolean {
-  return String(port) === backendPort || String(targetPort) === backendPort || name === backendPort
 }

@@ -1,10 +1,12 @@
 // Whether an Ingress or a route of the Gateway API leads to Services that work.
 
 import type { HTTPRoute } from '../../../api/generated/gateway-v1'
-import type { Ingress } from '../../../api/generated/networking-v1'
+import type { Ingress, IngressClass } from '../../../api/generated/networking-v1'
 import type { KubeObject } from '../../../api/object'
 import type { Verdict } from '../../../lab/diagnosis/diagnosis'
 import { INGRESS_NAMESPACE } from '../../../lab/spec/system-namespaces'
+import { nginxPortFor } from '../../references/parts'
+import type { NameReference } from '../../references/reference'
 import { referencesOf } from '../../references/references'
 import { brokenReference, isRequired, missingObject, targetOf } from '../broken-references'
 import type { DiagnosisContext } from '../context'
@@ -22,7 +24,7 @@ export function routeVerdict(context: DiagnosisContext, route: KubeObject): Verd
     .filter(({ type }) =>
       type === 'Secret' ? !getsCertificate : type === 'Service' || type === 'Gateway',
     )
-  const broken = references.flatMap((reference) => brokenReference(context, route, reference) ?? [])
+  const broken = references.flatMap((one) => referenceVerdict(context, route, one) ?? [])
   const services = references.flatMap(
     (one) => (one.type === 'Service' && targetOf(context, route, one)) || [],
   )
@@ -31,17 +33,48 @@ export function routeVerdict(context: DiagnosisContext, route: KubeObject): Verd
     ? classVerdict(context, route as Ingress)
     : parentVerdict(route as HTTPRoute)
   const verdict = worst([
-    ...broken.map(({ cause, path }) => stuck(cause, fieldSource(route, path))),
+    ...broken,
     !noController && own,
     ...services.map((service) => context.inheritFrom(service)),
   ])
   return (
     verdict ??
     (isIngress ? ingressRemark(context, route as Ingress) : httpRouteRemark(route as HTTPRoute)) ??
+    broken[0] ??
     noController ??
     ok
   )
 }
+
+/** Undefined if the reference is right. A port that only ingress-nginx finds gets a remark. */
+function referenceVerdict(
+  context: DiagnosisContext,
+  route: KubeObject,
+  reference: NameReference & { name: string },
+): Verdict | undefined {
+  const broken = brokenReference(context, route, reference)
+  if (!broken) return undefined
+  const source = fieldSource(route, broken.path)
+  const [part] = reference.parts ?? []
+  const found = part && nginxPortFor(targetOf(context, route, reference), part)
+  if (!found || !isForNginx(context, route as Ingress)) return stuck(broken.cause, source)
+  const ports = { service: reference.name, targetPort: `${part.value}`, port: found.port }
+  return remark({ type: 'targetPortAsBackend', ...ports }, source)
+}
+
+/** An Ingress without a class of its own may belong to any of the cluster's controllers. */
+function isForNginx({ objects }: DiagnosisContext, ingress: Ingress): boolean {
+  const name = classNameOf(ingress)
+  return objects
+    .list<IngressClass>('IngressClass')
+    .filter(({ metadata }) => metadata.name === (name ?? metadata.name))
+    .some(({ spec }) => spec?.controller === 'k8s.io/ingress-nginx')
+}
+
+const classAnnotation = 'kubernetes.io/ingress.class'
+
+const classNameOf = ({ metadata, spec }: Ingress): string | undefined =>
+  spec?.ingressClassName ?? metadata.annotations?.[classAnnotation]
 
 /** Undefined if the cluster may have a controller for this kind of route. */
 export function controllerRemark(
@@ -60,8 +93,8 @@ export function controllerRemark(
 function classVerdict(context: DiagnosisContext, ingress: Ingress): Verdict | undefined {
   const { objects, machinery } = context
   if (!context.isListed('IngressClass')) return undefined
-  const annotation = ['metadata', 'annotations', 'kubernetes.io/ingress.class']
-  const name = ingress.spec?.ingressClassName ?? ingress.metadata.annotations?.[annotation[2]!]
+  const annotation = ['metadata', 'annotations', classAnnotation]
+  const name = classNameOf(ingress)
   const source = fieldSource(ingress, ['spec', 'ingressClassName'], annotation)
   const hasAddress = !!ingress.status?.loadBalancer?.ingress?.length
   const controller = objects.get('Deployment', `${INGRESS_NAMESPACE}/ingress-nginx-controller`)

@@ -3,7 +3,7 @@ import type { Gateway, ReferenceGrant } from '../../../api/generated/gateway-v1'
 import type { Labels } from '../../../api/machinery/selectors'
 import { serviceSelects } from '../../../api/machinery/service-selector'
 import type { KubeObject } from '../../../api/object'
-import { partFields, partsOf, valueAt } from '../../../explain/references/parts'
+import { nginxPortFor, partFields, partsOf, valueAt } from '../../../explain/references/parts'
 import type { Reference, SelectorReference } from '../../../explain/references/reference'
 import { unusedClaim } from '../../../explain/references/unused-claim'
 import type { FieldPath } from '../../../lab/diagnosis/diagnosis'
@@ -120,7 +120,10 @@ export function missingPart(
   { parts = [] }: Pick<Reference, 'parts'>,
   targets: readonly Entry[],
 ): Mistake | undefined {
-  for (const { noun, value, path } of parts) {
+  for (const part of parts) {
+    const { noun, value, path } = part
+    // The diagnosis knows which controller serves an Ingress, and marks such a port.
+    if (targets.some(({ object }) => nginxPortFor(object, part))) continue
     const offers = targets.map(({ object, pods }) => object && partsOf(object, noun, pods))
     if (offers.some((offer) => !offer || offer.includes(value))) continue
     const others = [...new Set(offers.flat())]
