@@ -24,6 +24,7 @@ import { addressVerdict } from './network/external-addresses'
 import { portForwardVerdict } from './network/port-forwards'
 import { controllerRemark, routeVerdict } from './network/routes'
 import { dnsVerdict, serviceVerdict } from './network/services'
+import { withOddSource } from './odd-source'
 import { unlessApplying } from './open-apply'
 import { claimVerdict } from './storage/claims'
 import { nameOf } from './verdict'
@@ -65,12 +66,15 @@ function judge(context: DiagnosisContext, object: KubeObject): Verdict {
   }
 }
 
+const judgeWithOddSource = (context: DiagnosisContext, object: KubeObject): Verdict =>
+  withOddSource(context, judge(context, object))
+
 /**
  * A pure function of the facts. Its time grows with the number of pods. With `onlyId`, it has at most
  * that entry, and judges only what the entry depends on.
  */
 export function diagnose(facts: Facts, onlyId?: string): Diagnosis {
-  const context = new DiagnosisContext(facts, judge)
+  const context = new DiagnosisContext(facts, judgeWithOddSource)
   const { objects, machinery } = context
   const machines = new Set([
     ...(machinery?.state.machines ?? []).flatMap(({ id, role }) => (role === 'client' ? [] : id)),

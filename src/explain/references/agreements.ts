@@ -20,12 +20,14 @@ export interface Field {
   readonly part: 'value' | 'key' | 'pair'
 }
 
-interface Agreement {
+export interface Agreement {
   readonly field: Field
   /** The fields whose value it may have. For a map of labels, the labels that it may have. */
   readonly choices: readonly Field[]
   /** The choices that it refers to now. */
   readonly partners: readonly Field[]
+  /** True if the choices refer to this field, as mounts do to a volume. It needs none of them. */
+  readonly isTarget?: true
 }
 
 /** Returns the objects of a type in a namespace, which is empty for a cluster-scoped type. */
@@ -218,7 +220,8 @@ function* workloadAgreements(object: KubeObject): Agreements {
   if ((object as Deployment).spec?.selector) {
     yield* selectorAgreements(object, ['spec', 'selector'], [object])
     const wanted = labelsAt(object, matchLabelsPath(object, ['spec', 'selector']))
-    yield* labelAgreements(fieldAt(object, ...podLabelsPath(object)), wanted, [])
+    for (const label of labelAgreements(fieldAt(object, ...podLabelsPath(object)), wanted, []))
+      yield { ...label, isTarget: true }
   }
   const namesIn = (list: readonly unknown[] | undefined, ...path: FieldPath) =>
     itemsAt(list, ...path).map(([, at]) => fieldAt(object, ...at, 'name'))
@@ -231,7 +234,7 @@ function* workloadAgreements(object: KubeObject): Agreements {
     ...namesIn(volumeDevices, ...at, 'volumeDevices'),
   ])
   for (const mount of mounts) yield agreement(mount, volumes)
-  for (const volume of volumes) yield agreement(volume, mounts, [])
+  for (const volume of volumes) yield { ...agreement(volume, mounts, []), isTarget: true }
   for (const [container, at] of containersAt(object)) {
     const ports = itemsAt(container.ports, ...at, 'ports').flatMap(([, port]) => [
       fieldAt(object, ...port, 'name'),

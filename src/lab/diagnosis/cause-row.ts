@@ -43,6 +43,8 @@ export interface CauseTraits {
   readonly endsByRequest?: true
   /** Another object of the same Apply can remove it. */
   readonly isMendable?: true
+  /** The source may be a field that must agree with another, which may be the wrong one instead. */
+  readonly isDisagreement?: true
   /** A slow machine can cause it in the control plane. */
   readonly followsSlowness?: true
   /** A pod's spec and status explain this crash, so it would recur on any machine. */

@@ -76,6 +76,14 @@ export interface Counts {
   readonly old?: number | undefined
 }
 
+export interface OddValue {
+  /** Such as `the name of Secret logn`, or `shpo in Pod web`. */
+  readonly place: string
+  /** The value of the other fields, of which there are `count`. */
+  readonly expected: string
+  readonly count: number
+}
+
 /** A state with its reason. */
 export interface Verdict {
   readonly state: State
@@ -89,6 +97,8 @@ export interface Verdict {
   readonly isPartial?: true | undefined
   /** True if the cause rests on a guess about a stand-in. */
   readonly isGuess?: true | undefined
+  /** The source's value, if it differs from that of several other fields which must agree with it. */
+  readonly oddValue?: OddValue
   /** Kubernetes' own message, verbatim. Undefined if it has none. */
   readonly message?: string | undefined
   /** A pod that shows the cause, as `namespace/name`. Undefined if the cause isn't a pod's. */

@@ -32,6 +32,7 @@ export const referenceCauses = {
         : `${kind} ${name} doesn't exist${elsewhere ? ` in this namespace. There is one in ${elsewhere}` : ''}.${unused ? ` Did you mean ${unused}, which no pod uses?` : ''}`,
     ],
     isMendable: true,
+    isDisagreement: true,
   }),
   /** A remark. */
   guessedPort: row({
@@ -49,6 +50,7 @@ export const referenceCauses = {
       `${part.owner} has no ${part.noun} ${part.value}${part.others.length > 0 && part.others.length <= namesMax ? `, only ${formatList(part.others)}` : ''}.`,
     ],
     isMendable: true,
+    isDisagreement: true,
   }),
   noMatch: row({
     words: ({ selector }: { selector: string }) => [
@@ -56,6 +58,7 @@ export const referenceCauses = {
       `No pod has the labels ${selector}.`,
     ],
     isMendable: true,
+    isDisagreement: true,
   }),
   noEndpoints: row({
     words: () => ['no endpoints', 'It has no selector, and no EndpointSlice has an address.'],

@@ -9,6 +9,7 @@ import {
   type Diagnosis,
   type Entry,
   machineId,
+  type OddValue,
   objectId,
   type Source,
   type Verdict,
@@ -16,11 +17,15 @@ import {
 
 const guessNotice = "That is a guess, because the image's program isn't known."
 
+const oddValueText = ({ place, expected, count }: OddValue): string =>
+  `${count} fields agree on ${expected}, so ${place} is probably the mistake.`
+
 /** A few words for a card. Empty if there is no cause. */
 export const shortText = ({ cause }: Verdict): string => (cause ? wordsOf(cause)[0] : '')
 
 /** The cause in complete sentences, with the countdown as of `now`. Empty if there is no cause. */
-export function longText({ cause, wait, isGuess, via }: Verdict, now: Micros, it = 'It'): string {
+export function longText(verdict: Verdict, now: Micros, it = 'It'): string {
+  const { cause, wait, isGuess, via, oddValue } = verdict
   if (!cause) return ''
   const left = (wait?.until ?? Number.NEGATIVE_INFINITY) - now
   // The words stay the same while the component acts on its deadline.
@@ -28,7 +33,9 @@ export function longText({ cause, wait, isGuess, via }: Verdict, now: Micros, it
   const [, text] = wordsOf(cause, when, it)
   // The words of the control plane, of DNS and of a machine name their subject themselves.
   const need = via?.includes('/') && !via.startsWith(machineId('')) && `${it} needs ${via}.`
-  return [need, text, isGuess && guessNotice].filter(Boolean).join(' ')
+  return [need, text, oddValue && oddValueText(oddValue), isGuess && guessNotice]
+    .filter(Boolean)
+    .join(' ')
 }
 
 export const nameIndexOf = (entries: readonly Entry[]): NameIndex =>

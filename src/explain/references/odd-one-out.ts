@@ -1,0 +1,71 @@
+// Decides which of two fields that must agree is wrong, by counting the fields that agree with each.
+// For example, a Deployment's selector has `app: shpo`, while its template and a Service have
+// `app: shop`. The selector is the odd one out. The diagnosis and the editor share this rule.
+
+import type { KubeObject } from '../../api/object'
+import { closestWord } from '../../std/closest-word'
+import { groupBy } from '../../std/group-by'
+import { type Agreement, agreementsOf, type Field, wordOf } from './agreements'
+import { typeOf } from './object-type'
+
+export interface OddOneOut {
+  readonly field: Field
+  readonly value: string
+  /** The value of all fields in `others`. */
+  readonly expected: string
+  /** At least two. */
+  readonly others: readonly Field[]
+}
+
+/** Returns the fields of `objects` that differ from several others with which they must agree. */
+export function findOddOnesOut(objects: readonly KubeObject[]): readonly OddOneOut[] {
+  const groups = groupBy(objects, (one) => `${typeOf(one)} ${one.metadata.namespace ?? ''}`)
+  const list = (type: string, namespace: string) => groups.get(`${type} ${namespace}`) ?? []
+  const references = objects
+    .flatMap((object) => [...agreementsOf(object, list)])
+    .filter(({ field, isTarget }) => !isTarget && typeof wordOf(field) === 'string')
+  const broken = references.filter((one) => !one.choices.some(hasValueOf(one.field)))
+
+  const found = broken.flatMap((reference): OddOneOut | readonly [] => {
+    const target = intendedTarget(reference)
+    if (!target) return []
+    /** Returns the references that could name the target, and have the same value as `field`. */
+    const agreeingWith = (field: Field) =>
+      references
+        .filter((one) => hasValueOf(field)(one.field) && one.choices.some(isField(target)))
+        .map((one) => one.field)
+    const referring = agreeingWith(reference.field).filter((field) =>
+      broken.some((one) => one.field === field),
+    )
+    const defining = [target, ...agreeingWith(target)]
+    if (referring.length === 1 && defining.length > 1) return oddOneOut(reference.field, defining)
+    if (defining.length === 1 && referring.length > 1) return oddOneOut(target, referring)
+    return []
+  })
+  return found.filter((one, at) => found.findIndex(({ field }) => isField(one.field)(field)) === at)
+}
+
+const oddOneOut = (field: Field, others: readonly Field[]): OddOneOut => ({
+  field,
+  value: String(wordOf(field)),
+  expected: String(wordOf(others[0]!)),
+  others,
+})
+
+const hasValueOf = (field: Field) => (other: Field) => wordOf(other) === wordOf(field)
+
+const isField = (field: Field) => (other: Field) =>
+  other.object === field.object && other.path.join('/') === field.path.join('/')
+
+/**
+ * Returns the field that a broken reference was meant to name: the one with nearly the same value, or
+ * the only possible one in the same object. Undefined if there is none.
+ */
+function intendedTarget({ field, choices }: Agreement): Field | undefined {
+  const named = choices.filter((one) => typeof wordOf(one) === 'string')
+  const values = named.map((one) => String(wordOf(one)))
+  const closest = closestWord(String(wordOf(field)), values)
+  if (closest !== undefined) return named[values.indexOf(closest)]
+  const [only, other] = named
+  return !other && only?.object === field.object ? only : undefined
+}

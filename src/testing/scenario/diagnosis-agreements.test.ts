@@ -1,0 +1,34 @@
+// Fields of different objects that must agree.
+import { expect, it } from 'vitest'
+import { specFromFlags } from '../../hosts/server/cluster-flags'
+import { formatDiagnosis } from '../../lab/diagnosis/text'
+import { typistAt } from '../workstation/typist'
+import { scenario } from './scenario'
+
+const c = scenario(specFromFlags({ preset: 'minikube' }), { freezes: false })
+c.boot()
+const { run } = typistAt(c)
+const line = (id: string) => formatDiagnosis(c.cluster.diagnose(id), c.now)
+
+it("blames a Secret's name only if several workloads agree on another", () => {
+  const env =
+    '{"spec":{"containers":[{"name":"a","image":"nginx","envFrom":[{"secretRef":{"name":"login"}}]}]}}'
+  const start = (name: string) =>
+    run(`kubectl run ${name} --image=nginx --overrides='${env}'; sleep 10`)
+  run('kubectl create secret generic logn --from-literal=a=b')
+  start('one')
+  expect(line('pod/one')).toContain('[pod/one spec.containers[0].envFrom[0].secretRef.name]')
+  start('two')
+  expect(line('pod/one')).toContain('2 fields agree on login, so the name of Secret logn is')
+  expect(line('pod/two')).toContain('[secret/logn metadata.name]')
+})
+
+it("accepts a Service's targetPort in an Ingress, as ingress-nginx does", () => {
+  run('minikube addons enable ingress; kubectl create deployment shop --image=nginx; sleep 60')
+  run('kubectl expose deployment shop --port=8000 --target-port=80')
+  run('kubectl create ingress shop --rule=shop.test/=shop:80')
+  run('kubectl create ingress wrong --rule=wrong.test/=shop:81; sleep 30')
+  expect(run("curl -s -H 'Host: shop.test' http://$(minikube ip)/")).toContain('Welcome to nginx')
+  expect(line('ingress/shop')).toMatch(/ ok .*other controllers need the Service's port, 8000/)
+  expect(line('ingress/wrong')).toMatch(/ stuck .*has no port 81/)
+})
