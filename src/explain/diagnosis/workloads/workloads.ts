@@ -12,18 +12,13 @@ import { commonLack } from '../../../lab/diagnosis/workload-causes'
 import { seconds } from '../../../sim/time'
 import { jsonEqual } from '../../../std/json-equal'
 import { podContainers } from '../containers/containers'
-import { unencodedSecretRemark } from '../containers/variables'
 import { type DiagnosisContext, timeTolerance } from '../context'
 import { controlPlaneOf } from '../machines/control-plane'
 import { brokenCallVerdict } from '../network/calls'
-import { dropRemarks } from '../network/dropped-requests'
-import { serverCallVerdict } from '../network/failed-calls'
 import { examinePod, type PodFinding } from '../pods/pods'
 import { fieldSource, ok, stuck, waiting, worst } from '../verdict'
-import { overloadVerdict } from './overload'
 import { refusalVerdict } from './refusals'
-import { livenessRemark, podNamesRemark, rootPasswordRemark } from './remarks'
-import { hiddenPageRemark } from './stand-in-warnings'
+import { servingVerdict } from './serving'
 
 export type WorkloadVerdict = Verdict & { readonly counts: Counts }
 
@@ -284,28 +279,6 @@ function availabilityWait(
     .filter((end) => end > context.now)
   const timer = { setting: `minReadySeconds: ${delay / seconds(1)}`, at: Math.min(...ends) }
   return ends.length > 0 ? waiting({ type: 'minReady' }, 'probeDelay', timer.at, timer) : undefined
-}
-
-/** Returns what is wrong with a workload that has all its pods. Undefined if nothing is. */
-function servingVerdict(
-  context: DiagnosisContext,
-  workload: KubeObject,
-  findings: readonly PodFinding[],
-): Verdict | undefined {
-  const pods = findings.filter(({ standing }) => standing === 'ready').map(({ pod }) => pod)
-  const callers = pods.filter((pod) =>
-    pod.spec.containers.some(({ name }) => context.machinery?.serverCalls(pod, name)[0]),
-  )
-  return (
-    worst(callers.flatMap(podContainers).map((one) => serverCallVerdict(context, one))) ??
-    overloadVerdict(context, workload, pods) ??
-    livenessRemark(context, pods) ??
-    context.once(dropRemarks).get(workload) ??
-    unencodedSecretRemark(context, pods[0]) ??
-    rootPasswordRemark(context, pods[0]) ??
-    hiddenPageRemark(context, pods[0]) ??
-    podNamesRemark(context, pods[0])
-  )
 }
 
 function remarkOn(context: DiagnosisContext, workload: Workload): Verdict {

@@ -1,0 +1,36 @@
+// What is wrong with a workload whose pods all run.
+
+import type { KubeObject } from '../../../api/object'
+import type { Verdict } from '../../../lab/diagnosis/diagnosis'
+import { podContainers } from '../containers/containers'
+import { unencodedSecretRemark } from '../containers/variables'
+import type { DiagnosisContext } from '../context'
+import { dropRemarks } from '../network/dropped-requests'
+import { serverCallVerdict } from '../network/failed-calls'
+import type { PodFinding } from '../pods/pods'
+import { worst } from '../verdict'
+import { overloadVerdict } from './overload'
+import { livenessRemark, podNamesRemark, rootPasswordRemark } from './remarks'
+import { hiddenPageRemark } from './stand-in-warnings'
+
+/** Returns what is wrong with a workload that has all its pods. Undefined if nothing is. */
+export function servingVerdict(
+  context: DiagnosisContext,
+  workload: KubeObject,
+  findings: readonly PodFinding[],
+): Verdict | undefined {
+  const pods = findings.filter(({ standing }) => standing === 'ready').map(({ pod }) => pod)
+  const callers = pods.filter((pod) =>
+    pod.spec.containers.some(({ name }) => context.machinery?.serverCalls(pod, name)[0]),
+  )
+  return (
+    worst(callers.flatMap(podContainers).map((one) => serverCallVerdict(context, one))) ??
+    overloadVerdict(context, workload, pods) ??
+    livenessRemark(context, pods) ??
+    context.once(dropRemarks).get(workload) ??
+    unencodedSecretRemark(context, pods[0]) ??
+    rootPasswordRemark(context, pods[0]) ??
+    hiddenPageRemark(context, pods[0]) ??
+    podNamesRemark(context, pods[0])
+  )
+}
