@@ -132,8 +132,20 @@ export const workloadCauses = {
     'old pod is broken',
     `${pod} has an earlier template, and never becomes ready. It isn't replaced until you delete it.`,
   ],
+  /** A remark. `field` is undefined if no field excludes all nodes by itself. */
+  noEligibleNode: ({ field }: { field?: string | undefined }) => [
+    'no node fits',
+    `No node matches ${field ? `its ${field}` : 'it'}, so it needs no pods.`,
+  ],
   /** A remark. */
-  noEligibleNode: () => ['no node fits', 'No node matches it, so it needs no pods.'],
+  daemonTainted: (
+    { machines, taint }: { machines: Names; taint: string },
+    _: string,
+    it: string,
+  ) => [
+    'taint not tolerated',
+    `${it} has no toleration for the taint ${taint}, so it gets no pod on ${names(machines, 'node')}.`,
+  ],
   jobFailed: ({ message, logLine }: Logged & { message: string }) => [
     'failed',
     `The Job's controller gave up with ${quote(message)}.${logText(logLine)}`,

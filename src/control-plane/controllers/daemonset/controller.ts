@@ -1,5 +1,6 @@
 import type { ControllerRevision, DaemonSet } from '../../../api/generated/apps-v1'
 import type { Node, Pod } from '../../../api/generated/core-v1'
+import { daemonSpec } from '../../../api/machinery/daemon-placement'
 import { isPodTerminal } from '../../../api/machinery/pod-phase'
 import {
   matchesLabels,
@@ -39,7 +40,6 @@ import { DaemonDecisions } from './decisions'
 import {
   type DaemonView,
   daemonPod,
-  daemonSpec,
   daemonStatus,
   hashLabel,
   isSettled,

@@ -1,6 +1,7 @@
 // Explains why the DaemonSet controller creates and deletes pods, for the cause record.
 import type { DaemonSet } from '../../../api/generated/apps-v1'
 import type { Node, Pod } from '../../../api/generated/core-v1'
+import { daemonSpec, placement } from '../../../api/machinery/daemon-placement'
 import { isPodActive, isPodTerminal } from '../../../api/machinery/pod-phase'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
 import { creationCause, nodeDeletionCause } from '../../../client/causes'
@@ -14,7 +15,7 @@ import {
 import type { Reflector } from '../../../client/reflector'
 import type { Cause, CauseRecord } from '../../../sim/causes'
 import { lossCause, podLosses } from '../missing-pods'
-import { type DaemonView, daemonSpec, isPodUpdated, placement, targetNode } from './plan'
+import { type DaemonView, isPodUpdated, targetNode } from './plan'
 
 export class DaemonDecisions {
   readonly #record: CauseRecord

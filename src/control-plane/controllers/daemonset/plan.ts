@@ -1,12 +1,10 @@
 // Decides which nodes run a DaemonSet's pods, and computes its status. Upstream's
 // `podsShouldBeOnNode` and `updateDaemonSetStatus`.
 import type { DaemonSet, DaemonSetStatus } from '../../../api/generated/apps-v1'
-import type { Node, Pod, PodSpec, Toleration } from '../../../api/generated/core-v1'
+import type { Node, Pod, PodSpec } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
-import { matchesNodeAffinity } from '../../../api/machinery/node-selector'
+import { daemonSpec, placement } from '../../../api/machinery/daemon-placement'
 import { isPodTerminal } from '../../../api/machinery/pod-phase'
-import { semanticEqual } from '../../../api/machinery/semantic-equal'
-import { tolerates } from '../../../api/machinery/toleration'
 import { DAEMONSETS } from '../../../api/resources'
 import type { Micros } from '../../../sim/time'
 import { controllerRef } from '../owners'
@@ -16,39 +14,6 @@ import type { SettledPods } from './settled-nodes'
 export const hashLabel = 'controller-revision-hash'
 const generationLabel = 'pod-template-generation'
 export const generationAnnotation = 'deprecated.daemonset.template.generation'
-
-const exists = (key: string, effect: string): Toleration => ({
-  key: `node.kubernetes.io/${key}`,
-  operator: 'Exists',
-  effect,
-})
-const daemonTolerations: readonly Toleration[] = [
-  exists('not-ready', 'NoExecute'),
-  exists('unreachable', 'NoExecute'),
-  exists('disk-pressure', 'NoSchedule'),
-  exists('memory-pressure', 'NoSchedule'),
-  exists('pid-pressure', 'NoSchedule'),
-  exists('unschedulable', 'NoSchedule'),
-]
-
-/**
- * Returns the pod spec that all of a DaemonSet's pods share: its template plus the default daemon
- * tolerations, without the per-node affinity.
- */
-export function daemonSpec({ spec: { template } }: DaemonSet): PodSpec {
-  return withDaemonTolerations(template.spec as PodSpec)
-}
-
-function withDaemonTolerations(spec: PodSpec): PodSpec {
-  const tolerations = [...(spec.tolerations ?? [])]
-  const defaults = spec.hostNetwork
-    ? [...daemonTolerations, exists('network-unavailable', 'NoSchedule')]
-    : daemonTolerations
-  for (const toleration of defaults) {
-    if (!tolerations.some((other) => semanticEqual(other, toleration))) tolerations.push(toleration)
-  }
-  return { ...spec, tolerations }
-}
 
 /**
  * Builds the daemon pod for a node. Required node affinity pins the pod to that node, and the
@@ -101,35 +66,6 @@ export function targetNode(pod: Pod): string {
     }
   }
   return ''
-}
-
-interface Placement {
-  readonly shouldRun: boolean
-  readonly shouldContinueRunning: boolean
-}
-
-const eligible: Placement = { shouldRun: true, shouldContinueRunning: true }
-const keepExistingOnly: Placement = { shouldRun: false, shouldContinueRunning: true }
-const ineligible: Placement = { shouldRun: false, shouldContinueRunning: false }
-
-/**
- * Decides whether a node should get a daemon pod, and whether an existing pod may keep running on
- * it. Upstream's `NodeShouldRunDaemonPod`.
- */
-export function placement(spec: PodSpec, node: Node): Placement {
-  if (spec.nodeName && spec.nodeName !== node.metadata.name) return ineligible
-  if ((spec.nodeSelector || spec.affinity) && !matchesNodeAffinity(node, spec)) return ineligible
-  const { taints } = node.spec
-  if (!taints) return eligible
-  const tolerations = spec.tolerations ?? []
-  let found = eligible
-  for (const taint of taints) {
-    if (taint.effect === 'PreferNoSchedule') continue
-    if (tolerations.some((toleration) => tolerates(toleration, taint))) continue
-    if (taint.effect === 'NoExecute') return ineligible
-    found = keepExistingOnly
-  }
-  return found
 }
 
 /**

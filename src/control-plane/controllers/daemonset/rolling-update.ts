@@ -2,9 +2,10 @@
 // pkg/controller/daemon.
 import type { DaemonSet } from '../../../api/generated/apps-v1'
 import type { Pod } from '../../../api/generated/core-v1'
+import { placement } from '../../../api/machinery/daemon-placement'
 import { daemonFenceposts } from '../../../api/machinery/fenceposts'
 import { isPodAvailable } from '../pod-state'
-import { type DaemonView, isNotDeleted, isPodUpdated, placement } from './plan'
+import { type DaemonView, isNotDeleted, isPodUpdated } from './plan'
 
 /**
  * The next step of a rolling update: the old pods to delete, and the nodes that get a surge pod

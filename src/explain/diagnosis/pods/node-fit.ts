@@ -22,6 +22,10 @@ import { nodeTrouble } from '../machines/machines'
 const isStateTaint = ({ key }: Taint) =>
   /^node\.(cloudprovider\.)?kubernetes\.io\/|ClusterAutoscaler$/.test(key)
 
+/** Masters are tainted in every cluster, so their taint isn't the user's. */
+export const isUsersTaint = (taint: Taint): boolean =>
+  !isStateTaint(taint) && !taint.key.startsWith('node-role.')
+
 /** Undefined unless a taint that the user or kubeadm has set keeps the pod away. */
 export const lastingTaint = (node: Node, pod: Pod): Taint | undefined =>
   untoleratedTaints(node, pod).find((taint) => !isStateTaint(taint))

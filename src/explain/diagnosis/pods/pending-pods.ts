@@ -3,6 +3,7 @@
 import type { Node, Pod } from '../../../api/generated/core-v1'
 import { findCondition } from '../../../api/machinery/conditions'
 import { matchesNodeAffinity } from '../../../api/machinery/node-selector'
+import { taintText } from '../../../api/machinery/toleration'
 import {
   type FieldPath,
   machineId,
@@ -166,9 +167,8 @@ function taintVerdict(
   const taint = first && lastingTaint(first, pod)
   if (!taint) return undefined
   const machines = nodes.filter((node) => lastingTaint(node, pod)?.key === taint.key).map(nodeName)
-  const text = `${taint.key}${taint.value ? `=${taint.value}` : ''}:${taint.effect}`
   return stuck(
-    { type: 'tainted', machines, taint: text },
+    { type: 'tainted', machines, taint: taintText(taint) },
     context.podSource(pod, ['spec', 'tolerations']),
   )
 }

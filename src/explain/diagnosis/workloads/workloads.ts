@@ -17,6 +17,7 @@ import { controlPlaneOf } from '../machines/control-plane'
 import { brokenCallVerdict } from '../network/calls'
 import { examinePod, type PodFinding } from '../pods/pods'
 import { fieldSource, ok, stuck, waiting, worst } from '../verdict'
+import { daemonNodesRemark } from './daemon-nodes'
 import { refusalVerdict } from './refusals'
 import { servingVerdict } from './serving'
 
@@ -283,13 +284,7 @@ function availabilityWait(
 
 function remarkOn(context: DiagnosisContext, workload: Workload): Verdict {
   if (workload.spec.paused) return { state: 'ok', cause: { type: 'paused' } }
-  if (workload.kind !== 'DaemonSet' || workload.status?.desiredNumberScheduled) return ok
-  const fields = ['nodeSelector', 'affinity', 'tolerations'].map((field) => ['spec', field])
-  return {
-    state: 'ok',
-    cause: { type: 'noEligibleNode' },
-    source: context.podSource(workload, ...fields),
-  }
+  return (workload.kind === 'DaemonSet' && daemonNodesRemark(context, workload)) || ok
 }
 
 export function barePodVerdict(context: DiagnosisContext, pod: Pod): WorkloadVerdict {
