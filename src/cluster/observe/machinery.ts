@@ -84,6 +84,7 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
     state,
     ...setupFacts(sim, sources.localPorts),
     hasRegistered: (id) => programOf<Kubelet>(sim.machine(id), 'kubelet')?.hasRegistered === true,
+    causes: sim.causes,
     isHosted: spec.hosted,
     repairsMasters: managedOf(spec) !== 'plain',
     installer: spec.installer,

@@ -29,9 +29,11 @@ import { unlessApplying } from './open-apply'
 import { claimVerdict } from './storage/claims'
 import { nameOf } from './verdict'
 import { autoscalerVerdict } from './workloads/autoscalers'
+import { unlessHeld } from './workloads/deletions'
 import { cronJobVerdict, jobVerdict } from './workloads/jobs'
 import { manifestWarnings } from './workloads/manifest-warnings'
 import { skippedWorkOf, standInOf } from './workloads/remarks'
+import { unlessStalled } from './workloads/stalls'
 import { workloadsOf } from './workloads/workload-list'
 import { barePodVerdict, workloadVerdict } from './workloads/workloads'
 
@@ -74,7 +76,9 @@ const judgeWithOddSource = (context: DiagnosisContext, object: KubeObject): Verd
  * that entry, and judges only what the entry depends on.
  */
 export function diagnose(facts: Facts, onlyId?: string): Diagnosis {
-  const context = new DiagnosisContext(facts, judgeWithOddSource)
+  const context = new DiagnosisContext(facts, (shared, object) =>
+    unlessStalled(shared, object, judgeWithOddSource(shared, object)),
+  )
   const { objects, machinery } = context
   const machines = new Set([
     ...(machinery?.state.machines ?? []).flatMap(({ id, role }) => (role === 'client' ? [] : id)),
@@ -110,7 +114,8 @@ function usersObjects(context: DiagnosisContext): readonly KubeObject[] {
 
 function describeObject(context: DiagnosisContext, object: KubeObject): Omit<Entry, 'id'> {
   const name = nameOf(object)
-  const { counts, ...verdict } = context.verdictOf(object) as Verdict & Pick<Entry, 'counts'>
+  const { counts, ...judged } = context.verdictOf(object) as Verdict & Pick<Entry, 'counts'>
+  const verdict = unlessHeld(context, object, judged)
   const type = entryTypes[name.kind] ?? 'workload'
   const standIn = type === 'workload' && standInOf(context, object)
   const skippedWork = type === 'workload' && skippedWorkOf(context, object)

@@ -10,6 +10,7 @@ import type { ProcessFault, UnitBlock } from '../../lab/diagnosis/process-faults
 import type { ClusterSpec } from '../../lab/spec/spec'
 import type { LabState } from '../../lab/state'
 import type { RequestCount } from '../../lab/traffic/requests'
+import type { CauseRecord } from '../../sim/causes'
 import type { Micros } from '../../sim/time'
 import type { ObjectStore } from './object-store'
 
@@ -97,6 +98,7 @@ export interface Machinery {
     | 'browser'
     | 'portForwards'
   >
+  readonly causes: Pick<CauseRecord, 'firstId' | 'lastId' | 'step'>
   /** Whether a provider runs the masters. */
   readonly isHosted: boolean
   /** Whether it also restarts those that fail. */

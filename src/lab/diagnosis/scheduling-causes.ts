@@ -37,6 +37,15 @@ function needsNodeText({
   ]
 }
 
+/** Why a Deployment's old pods keep a new one from starting. */
+const rolloutObstacles = {
+  antiAffinity: 'Pod anti-affinity keeps the new pod away from the old pods',
+  port: 'The old pods have the host port that the new pod needs',
+  room: 'The old pods leave no room for the new pod on their nodes',
+  quota: 'The old pods leave no room for a new pod in the ResourceQuota',
+} as const
+export type RolloutObstacle = keyof typeof rolloutObstacles
+
 export const schedulingCauses = {
   scheduling: row({
     words: ({ pod }: { pod: string }) => ['Pending', `${pod} waits for the scheduler.`],
@@ -70,6 +79,13 @@ export const schedulingCauses = {
     `The pod fits only on ${names(machines, 'node')}, but doesn't tolerate the taint ${taint}.`,
   ],
   needsNode: needsNodeText,
+  oldPodsInTheWay: row({
+    words: ({ obstacle }: { obstacle: RolloutObstacle }) => [
+      'old pods in the way',
+      `${rolloutObstacles[obstacle]}. The strategy stops no old pod until a new one is ready. Set maxUnavailable: 1, so that one stops first.`,
+    ],
+    isMendable: true,
+  }),
   /** `reasons` is a clause such as `3 nodes have its port in use`. */
   unschedulable: row({
     words: ({ reasons }: { reasons: string }) => [

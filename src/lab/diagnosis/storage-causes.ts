@@ -1,6 +1,7 @@
 // The reasons why a claim has no volume, or a pod can't use it.
 
 import { row, type Table, waitingFor } from './cause-row'
+import type { Names } from './wording'
 
 export const storageCauses = {
   /** The words of `explain/storage`. */
@@ -24,4 +25,26 @@ export const storageCauses = {
     ],
     isMendable: true,
   }),
+  volumeTaken: row({
+    words: ({ claim, volume, holder }: { claim: string; volume: string; holder: string }) => [
+      'Volume taken',
+      `Volume ${volume} fits claim ${claim}, but claim ${holder} has taken it. A volume binds only one claim, so create another volume.`,
+    ],
+    isMendable: true,
+  }),
+  /** `reclaimPolicy` is undefined if it isn't known what becomes of the data. */
+  claimInUse: (use: { claim: string; pods: Names; reclaimPolicy: string | undefined }) => {
+    const { claim, pods, reclaimPolicy } = use
+    const [users, them] =
+      pods.length > 1
+        ? [`${pods.length} pods use it`, 'those pods are']
+        : [`pod ${pods[0]} uses it`, 'that pod is']
+    const data =
+      reclaimPolicy === 'Delete' ? 'Its data is deleted too' : 'The volume keeps its data'
+    const fate = reclaimPolicy ? ` ${data}, because the reclaim policy is ${reclaimPolicy}.` : ''
+    return [
+      'Terminating',
+      `The finalizer kubernetes.io/pvc-protection keeps claim ${claim}, because ${users}. The claim is deleted when ${them} gone.${fate}`,
+    ]
+  },
 } as const satisfies Table

@@ -58,6 +58,9 @@ export function leadText(entry: Entry, index: NameIndex): string {
   if (type === 'dns') return cause?.type === 'noDns' ? '' : "DNS doesn't fully work."
   if (!object) return ''
   const [kind, name] = [object.kind, distinctName(object, index)]
+  const isHeld = cause?.type === 'held' && cause.name === object.name
+  if (state === 'stuck' && !entry.via && (isHeld || cause?.type === 'awaitsDependent'))
+    return `${kind} ${name} is stuck in Terminating.`
   if (kind === 'Job' && cause?.type === 'jobFailed') return `Job ${name} won't succeed.`
   if (kind === 'Job' && state === 'stuck')
     return `Job ${name} ${counts?.wanted ? "isn't succeeding" : 'has failed'}.`

@@ -120,6 +120,33 @@ export const workloadCauses = {
     'Terminating',
     `The finalizer ${finalizer} keeps ${name} from being deleted.`,
   ],
+  /** `obstacle` is a sentence about what keeps the dependent. */
+  awaitsDependent: ({
+    name,
+    dependent,
+    obstacle,
+  }: {
+    name: string
+    dependent: string
+    obstacle: string
+  }) => [
+    'Terminating',
+    `The foreground deletion of ${name} waits until ${dependent} is gone. ${obstacle}`,
+  ],
+  /** `owner` is undefined if the pod has no controller. */
+  nameTaken: ({ pod, owner }: { pod: string; owner?: string }) => [
+    'pod name is taken',
+    `The StatefulSet can't create ${pod}, because a pod with that name exists. ${
+      owner
+        ? `That pod belongs to ${owner}.`
+        : "That pod's labels don't match the selector. Change its labels, or delete it."
+    }`,
+  ],
+  /** `warning` is the message of the latest warning Event, if there is one. */
+  stalled: ({ warning }: { warning: string | undefined }) => [
+    'no progress',
+    `Kubernetes makes no progress, and the cause isn't known.${warning ? ` The latest warning is ${quote(warning)}.` : ''}`,
+  ],
   minReady: row({
     words: (_: object, when: string) => [
       'starting',

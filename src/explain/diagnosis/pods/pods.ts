@@ -16,7 +16,8 @@ import type { DiagnosisContext } from '../context'
 import { controlPlaneOf } from '../machines/control-plane'
 import { nodeTrouble } from '../machines/machines'
 import { volumeVerdict } from '../storage/claims'
-import { fieldSource, ok, stuck, waiting, worst } from '../verdict'
+import { ok, stuck, waiting, worst } from '../verdict'
+import { heldVerdict } from './finalizers'
 import { lostPodVerdict } from './lost-pods'
 import { pendingPodVerdict } from './pending-pods'
 import { creationVerdict, referenceVerdict, setUpVerdict, startWait } from './starting-pods'
@@ -27,9 +28,6 @@ export interface PodFinding {
   readonly standing: 'ready' | 'starting' | 'lost'
   readonly verdict: Verdict
 }
-
-/** A kubelet has removed a pod this long after its grace period. */
-const removalTime = seconds(15)
 
 export function examinePod(context: DiagnosisContext, pod: Pod): PodFinding {
   const { nodeName } = pod.spec
@@ -166,11 +164,10 @@ function gateVerdict(context: DiagnosisContext, pod: Pod): Verdict | undefined {
 }
 
 function stoppingVerdict(context: DiagnosisContext, pod: Pod): Verdict {
-  const { name, deletionTimestamp, finalizers: [finalizer] = [] } = pod.metadata
+  const held = heldVerdict(context, pod)
+  if (held) return held
+  const { name, deletionTimestamp } = pod.metadata
   const end = context.timeOf(deletionTimestamp)
-  if (finalizer && context.now > end + removalTime) {
-    return stuck({ type: 'held', name, finalizer }, fieldSource(pod, ['metadata', 'finalizers']))
-  }
   const runs = pod.status?.containerStatuses?.some(({ state }) => state?.running)
   // After a fault, a kubelet's watch can lag, and the grace period begins when it sees the deletion.
   const isLagging = Number.isFinite(context.machinery?.disturbedAt())

@@ -26,7 +26,9 @@ import { volumeWait } from '../../storage/volume-wait'
 import type { DiagnosisContext } from '../context'
 import { controlPlaneOf } from '../machines/control-plane'
 import { nodeTrouble } from '../machines/machines'
+import { heldVerdict } from '../pods/finalizers'
 import { fieldSource, ok, stuck, waiting, worst } from '../verdict'
+import { inUseVerdict, takenVolumeVerdict } from './holders'
 
 type Claim = PersistentVolumeClaim
 
@@ -89,9 +91,8 @@ export function claimVerdict(context: DiagnosisContext, claim: Claim): Verdict {
   const { controllers } = controlPlaneOf(context)
   const users = objects.podsOf(keyOf(claim))
   if (deletionTimestamp && finalizer) {
-    const isHeld = users.some((pod) => pod.spec.nodeName && !pod.metadata.deletionTimestamp)
-    const cause: Cause = { type: 'held', name, finalizer }
-    return isHeld ? stuck(cause) : (controllers ?? waiting(cause, 'controller'))
+    const held = inUseVerdict(context, claim) ?? heldVerdict(context, claim)
+    return held ?? controllers ?? waiting({ type: 'held', name, finalizer }, 'controller')
   }
   if (claim.status?.phase === 'Bound') return ok
   if (claim.status?.phase === 'Lost') {
@@ -166,7 +167,9 @@ function mismatchVerdict(
       fieldSource(released, ['spec', 'claimRef']),
     )
   }
-  if (!near) return stuck(causeOf(wait), at(volumeName ? 'volumeName' : 'storageClassName'))
+  if (!near && volumeName) return stuck(causeOf(wait), at('volumeName'))
+  if (!near)
+    return takenVolumeVerdict(context, claim) ?? stuck(causeOf(wait), at('storageClassName'))
   const [field, difference] =
     capacityBytes(near) < requestedBytes(claim)
       ? [size, `has only ${near.spec.capacity?.storage}`]

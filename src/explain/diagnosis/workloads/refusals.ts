@@ -62,17 +62,25 @@ const referenceRule: Rule = (context, { workload, message, namespace, spec }) =>
 }
 
 /** Splits a quota's key, such as `limits.cpu`. A bare `cpu` stands for its request. */
-function boundOf(key: string): readonly ['requests' | 'limits', string] {
+export function boundOf(key: string): readonly ['requests' | 'limits', string] {
   const [, bound = 'requests', resource = ''] = /^(?:(requests|limits)\.)?(.*)$/.exec(key) ?? []
   return [bound as 'requests' | 'limits', resource]
 }
 
+/** Reads a quota's refusal. `name` is undefined for any other message. */
+export function exceededQuota(message: string): {
+  name: string | undefined
+  requested: readonly [key: string, needs: string][]
+} {
+  const [, name, list = ''] = /exceeded quota: (\S+), requested: (\S+), used/.exec(message) ?? []
+  return { name, requested: list.split(',').map((item) => item.split('=') as [string, string]) }
+}
+
 const quotaRule: Rule = (context, { workload, message, namespace, spec }) => {
   if (message.includes('status unknown for quota')) return 'gone'
-  const [, name, list = ''] = /exceeded quota: (\S+), requested: (\S+), used/.exec(message) ?? []
+  const { name, requested } = exceededQuota(message)
   if (name === undefined) return undefined
   const quota = context.objects.get<ResourceQuota>('ResourceQuota', `${namespace}/${name}`)
-  const requested = list.split(',').map((item) => item.split('=') as [string, string])
   const isExceeded = ([key, needs]: readonly [string, string]) => {
     const hard = quota?.spec?.hard?.[key]
     const total = addQuantity(mustQuantity(quota?.status?.used?.[key] ?? 0), mustQuantity(needs))
@@ -189,7 +197,22 @@ const webhookRule: Rule = (context, { message }) => {
     : undefined
 }
 
-const rules = [webhookRule, referenceRule, quotaRule, demandRule, limitRangeRule, podSecurityRule]
+/** The StatefulSet controller creates no pod for a claim that is being deleted. */
+const deletedClaimRule: Rule = (context, { message, namespace }) => {
+  const [, name] = /pvc (\S+) is being deleted/.exec(message) ?? []
+  const claim = context.objects.get('PersistentVolumeClaim', `${namespace}/${name}`)
+  return claim?.metadata.deletionTimestamp ? context.inheritFrom(claim) : undefined
+}
+
+const rules = [
+  webhookRule,
+  deletedClaimRule,
+  referenceRule,
+  quotaRule,
+  demandRule,
+  limitRangeRule,
+  podSecurityRule,
+]
 
 /** Undefined if the reason for the refusal is gone, so that the controller's next try may succeed. */
 export function refusalVerdict(context: DiagnosisContext, refusal: Refusal): Verdict | undefined {

@@ -15,11 +15,15 @@ import { podContainers } from '../containers/containers'
 import { type DiagnosisContext, timeTolerance } from '../context'
 import { controlPlaneOf } from '../machines/control-plane'
 import { brokenCallVerdict } from '../network/calls'
+import { heldVerdict } from '../pods/finalizers'
 import { examinePod, type PodFinding } from '../pods/pods'
 import { fieldSource, ok, stuck, waiting, worst } from '../verdict'
+import { unlessBlockedByOldPods } from './blocked-rollouts'
 import { daemonNodesRemark } from './daemon-nodes'
+import { deletionVerdict } from './deletions'
 import { refusalVerdict } from './refusals'
 import { servingVerdict } from './serving'
+import { takenNameVerdict } from './taken-names'
 
 export type WorkloadVerdict = Verdict & { readonly counts: Counts }
 
@@ -192,13 +196,13 @@ export function workloadVerdict(context: DiagnosisContext, object: KubeObject): 
   if (isHidden) return { state: 'unknown', cause: { type: 'hidden', kind: 'pod' }, counts }
   const isObserved = (status?.observedGeneration ?? 0) >= (metadata.generation ?? 0)
   if (!isObserved || metadata.deletionTimestamp)
-    return { ...controllerWait(context, workload), counts }
+    return { ...(deletionVerdict(context, workload) ?? controllerWait(context, workload)), counts }
   const verdict = progressVerdict(context, { workload, wanted, pods, findings, old, update })
   const call = failedCallVerdict(context, findings.findLast((one) => !old.includes(one))?.pod)
   return {
     ...(worst([verdict, call]) ??
       servingVerdict(context, workload, findings) ??
-      remarkOn(context, workload)),
+      remarkOn(context, workload, pods)),
     counts,
   }
 }
@@ -219,7 +223,10 @@ function progressVerdict(context: DiagnosisContext, progress: Progress): Verdict
   const { kind, spec } = workload
   const sets = context.objects.controlledBy<ReplicaSet>('ReplicaSet', workload)
   const setSize = sets.reduce((sum, set) => sum + (set.spec.replicas ?? 1), 0)
-  const next = controllerWait(context, sets[0] && setSize !== findings.length ? sets[0] : workload)
+  // A ReplicaSet that is being deleted neither creates nor deletes pods.
+  const next =
+    heldVerdict(context, update.creator) ??
+    controllerWait(context, sets[0] && setSize !== findings.length ? sets[0] : workload)
   const latest = old.length > 0 ? findings.filter((one) => !old.includes(one)) : findings
   const isShrinking = latest.length > wanted && kind !== 'DaemonSet' && !spec.paused
   // A StatefulSet waits for each pod, whatever it is going to do with it.
@@ -242,7 +249,11 @@ function progressVerdict(context: DiagnosisContext, progress: Progress): Verdict
   const refusal = mayBeRefused ? creationVerdict(context, update.creator) : undefined
   const isOpen = old.length > 0 || isShrinking || (isShort && leaving.length === 0 && !isInOrder)
   const unfinished = (isOpen || (isShort && !own)) && (availabilityWait(context, progress) ?? next)
-  return worst([own, refusal, unfinished])
+  const taken = isShort && kind === 'StatefulSet' && takenNameVerdict(context, workload)
+  const verdict = worst([own, refusal, taken, unfinished])
+  if (!verdict || kind !== 'Deployment' || old.length === 0) return verdict
+  const rollout = { deployment: workload, old: old.map(({ pod }) => pod) }
+  return unlessBlockedByOldPods(context, verdict, rollout)
 }
 
 /** A StatefulSet doesn't replace a broken pod of an earlier template, although its fields are fixed. */
@@ -261,8 +272,10 @@ function blockingPods(
   const { kind, spec } = workload
   const isRecreating = kind === 'Deployment' && spec.strategy?.type === 'Recreate'
   if (!isRecreating && kind !== 'StatefulSet' && kind !== 'DaemonSet') return []
+  // A pod that has ended keeps its name until its finalizers are gone.
+  const keepsName = (pod: Pod) => kind === 'StatefulSet' && pod.metadata.finalizers
   return pods
-    .filter((pod) => pod.metadata.deletionTimestamp && !isPodTerminal(pod))
+    .filter((pod) => pod.metadata.deletionTimestamp && (!isPodTerminal(pod) || keepsName(pod)))
     .filter((pod) => !isRecreating || updateOf(context, workload).isOld(pod))
     .map((pod) => examinePod(context, pod))
 }
@@ -282,8 +295,10 @@ function availabilityWait(
   return ends.length > 0 ? waiting({ type: 'minReady' }, 'probeDelay', timer.at, timer) : undefined
 }
 
-function remarkOn(context: DiagnosisContext, workload: Workload): Verdict {
+function remarkOn(context: DiagnosisContext, workload: Workload, pods: readonly Pod[]): Verdict {
   if (workload.spec.paused) return { state: 'ok', cause: { type: 'paused' } }
+  const held = worst(pods.map((pod) => pod.metadata.finalizers && heldVerdict(context, pod)))
+  if (held) return { ...held, state: 'ok' }
   return (workload.kind === 'DaemonSet' && daemonNodesRemark(context, workload)) || ok
 }
 

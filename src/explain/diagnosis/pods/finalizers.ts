@@ -1,0 +1,39 @@
+// Whether a finalizer holds a deleted object for longer than its controller needs.
+
+import type { KubeObject } from '../../../api/object'
+import type { Verdict } from '../../../lab/diagnosis/diagnosis'
+import { type Micros, minutes, seconds } from '../../../sim/time'
+import type { DiagnosisContext } from '../context'
+import { controlPlaneOf } from '../machines/control-plane'
+import { fieldSource, stuck } from '../verdict'
+
+/** A kubelet has removed a pod this long after its grace period, and an operator its finalizer. */
+const removalTime = seconds(15)
+/** Kubernetes' own controllers have cleaned up by then, even if that takes calls to a cloud. */
+const cleanupTime = minutes(3)
+
+/** Kubernetes removes these when other objects are gone, however long that takes. */
+const dependentFinalizers = ['foregroundDeletion', 'orphan', 'kubernetes.io/pvc-protection']
+
+/** Whether a deleted object should be gone by now. A pod's timestamp includes its grace period. */
+export function isOverdue(
+  context: DiagnosisContext,
+  { metadata: { deletionTimestamp } }: KubeObject,
+  limit: Micros = removalTime,
+): boolean {
+  if (!deletionTimestamp || controlPlaneOf(context).api) return false
+  const disturbedAt = context.machinery?.disturbedAt() ?? Number.NEGATIVE_INFINITY
+  return context.now > Math.max(context.timeOf(deletionTimestamp), disturbedAt) + limit
+}
+
+/** Undefined unless an object is deleted, and the controller of a finalizer has had its time. */
+export function heldVerdict(context: DiagnosisContext, object: KubeObject): Verdict | undefined {
+  const { name, finalizers = [] } = object.metadata
+  const isLate = (finalizer: string) =>
+    /(kubernetes|k8s)\.io\//.test(finalizer)
+      ? isOverdue(context, object, cleanupTime) && !controlPlaneOf(context).controllers
+      : isOverdue(context, object)
+  const finalizer = finalizers.find((one) => !dependentFinalizers.includes(one) && isLate(one))
+  if (finalizer === undefined) return undefined
+  return stuck({ type: 'held', name, finalizer }, fieldSource(object, ['metadata', 'finalizers']))
+}
