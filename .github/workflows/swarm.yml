@@ -20,6 +20,7 @@ jobs:
           - { flag: --diagnosis, seeds: 50 }
           - { flag: --narrator, seeds: 200 }
           - { flag: --mistakes, seeds: 5 }
+          - { flag: --mutants, seeds: 40 }
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:

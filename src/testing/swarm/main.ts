@@ -6,6 +6,8 @@ import {
   rareEvents,
   storageRareEvents,
 } from '../checkers/reporter'
+import { outcomes } from './broken-apps/judge'
+import { runMutantsSeed } from './broken-apps/run-seed'
 import { runMistakes } from './diagnosis/run-mistakes'
 import { runAccountsSeed, runDiagnosisSeed } from './diagnosis/run-seed'
 import { runNarratorSeed } from './narrator/run-seed'
@@ -16,6 +18,8 @@ interface Profile {
   /** The flag that selects the profile. Undefined for the default profile. */
   readonly flag?: string
   readonly expectedEvents: readonly string[]
+  /** If set, the summary has these counts, and then all others by their size. */
+  readonly outcomes?: readonly string[]
   run(seed: number): SeedReport
 }
 
@@ -35,6 +39,7 @@ const profiles: readonly Profile[] = [
   },
   { flag: '--narrator', expectedEvents: statementKinds, run: runNarratorSeed },
   { flag: '--mistakes', expectedEvents: [], run: runMistakes },
+  { flag: '--mutants', expectedEvents: [], outcomes, run: runMutantsSeed },
 ]
 
 interface Options {
@@ -54,6 +59,13 @@ function optionsOf(args: readonly string[]): Options | undefined {
   return isValid ? { ...counts, profile } : undefined
 }
 
+/** Returns the events whose counts are printed. */
+function summaryOf(profile: Profile, counts: ReadonlyMap<string, number>): Iterable<string> {
+  if (!profile.outcomes) return profile.expectedEvents
+  const bySize = [...counts].toSorted(([, a], [, b]) => b - a).map(([event]) => event)
+  return new Set([...profile.outcomes, ...bySize])
+}
+
 function main(args: readonly string[]): number {
   const options = optionsOf(args)
   if (!options) {
@@ -71,6 +83,8 @@ function main(args: readonly string[]): number {
       const report = run(seed)
       for (const [event, times] of report.counts)
         counts.set(event, (counts.get(event) ?? 0) + times)
+      for (const line of report.findings ?? []) console.log(line)
+      if (report.failure) throw new Error(report.failure)
       const virtual = Math.round(report.virtualTime / 1_000_000)
       console.log(`ok   seed ${seed}: ${report.revisions} revisions, ${virtual} s in ${elapsed()}`)
     } catch (error) {
@@ -82,7 +96,7 @@ function main(args: readonly string[]): number {
       if (options.seeds === 1 && error instanceof Error) console.log(error.stack)
     }
   }
-  for (const event of expectedEvents)
+  for (const event of summaryOf(options.profile, counts))
     console.log(`${String(counts.get(event) ?? 0).padStart(7)}  ${event}`)
   const missing = expectedEvents.filter((event) => !counts.has(event))
   if (missing.length > 0) console.log(`never seen: ${missing.join('; ')}`)

@@ -83,6 +83,10 @@ export interface SeedReport {
   readonly revisions: number
   readonly virtualTime: Micros
   readonly traceHash: string
+  /** Lines to print, whether or not the seed has passed. */
+  readonly findings?: readonly string[]
+  /** Why the seed has failed, if it still ran to its end. Undefined if it has passed. */
+  readonly failure?: string | undefined
 }
 
 export function reportOf(c: Scenario, reporter?: InvariantReporter): SeedReport {

@@ -85,7 +85,7 @@ const causeChecks: CauseChecks = {
     !object || !counts || e.podsOf(object).some((pod) => !isReady(pod) || !e.runs(pod)),
 }
 
-export function checkCause({ entry }: Diagnosed, e: Evidence): boolean {
+export function checkCause({ entry }: Pick<Diagnosed, 'entry'>, e: Evidence): boolean {
   const { cause, object, via } = entry
   if (object && !e.latest(object)) return false
   // An inherited cause is about the entry from which it comes.

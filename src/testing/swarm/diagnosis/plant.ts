@@ -38,7 +38,7 @@ function resolve(place: FieldAddress, { kind, name, container, namespace }: Site
     .replace('$namespace', `namespace/${namespace}`)
 }
 
-function withValue(parent: unknown, [key, ...rest]: FieldPath, value: unknown): unknown {
+export function withValue(parent: unknown, [key, ...rest]: FieldPath, value: unknown): unknown {
   if (key === undefined) return value
   const child = withValue((parent as Record<string, unknown>)[key], rest, value)
   if (Array.isArray(parent)) return Object.assign([...parent], { [key]: child })
