@@ -1,7 +1,7 @@
 import type { Refusal } from '../../client/causes'
 import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
-import { outcomeText, requestText } from '../stories/refusal-clauses'
+import { messageText, outcomeText, requestText } from '../stories/refusal-clauses'
 import type { Context } from './context'
 
 /** kubectl retries some requests, such as evictions every 5 s. A retry gets no caption. */
@@ -13,10 +13,13 @@ export function narrateRefusal(context: Context, refusal: Refusal, step: CauseSt
   if (context.repeatsWithin(timer, retryWindow)) return
   const { reason, code } = refusal.status
   const status = reason ? `${code} ${reason}` : code
+  // The status of an admission plugin's refusal doesn't say what the plugin objects to.
+  const isAdmission = /admission/i.test(refusal.trace.stage) && code !== 404
+  const why = isAdmission ? ` The reason is “${messageText(refusal)}”.` : ''
   context.add({
     tone: 'warn',
     reason: reason ?? 'Refused',
-    text: `You tried to ${requestText(step, refusal)}. ${outcomeText(refusal)} (${status}).`,
+    text: `You tried to ${requestText(step, refusal)}. ${outcomeText(refusal)} (${status}).${why}`,
     isInput: true,
     // A drain's result names the budget that refuses its evictions, and a denial is a result itself.
     isUndiagnosed: code !== 429 && refusal.trace.authorization?.allowed !== false,

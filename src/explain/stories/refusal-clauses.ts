@@ -18,12 +18,14 @@ const subresourceVerbs: ReadonlyMap<string, string> = new Map([
   ['scale', 'scale'],
 ])
 
+export const messageText = ({ status }: Refusal): string =>
+  shortenMessage(shortenPodNames(status.message ?? ''), messageStartLength)
+
 export function describeRefusal(step: CauseStep, refusal: Refusal): Clause {
   const request = requestText(step, refusal)
-  const message = shortenMessage(shortenPodNames(refusal.status.message ?? ''), messageStartLength)
   const machine = step.actor === 'kubelet' ? step.machine : undefined
   const topic = `refuse ${request} ${refusal.trace.stage}`
-  const text = `tried to ${request}. ${outcomeText(refusal)}: “${message}”`
+  const text = `tried to ${request}. ${outcomeText(refusal)}: “${messageText(refusal)}”`
   return { topic, kind: 'request', subjects: [topic], machine, text, isRetried: true }
 }
 

@@ -26,7 +26,7 @@ export function suggestFix(hops: readonly Hop[], status: number): string | undef
   )
   // A deleted pod is removed from its Service's endpoints, but nodes learn of that a moment later.
   if (isViaService && failedHop?.type === 'route' && failedHop.fault === 'no route') {
-    return 'The pod was deleted a moment ago. A preStop hook that sleeps 5 s keeps it until then.'
+    return 'The pod had stopped, but the node still sent requests to it. Add a preStop hook that sleeps 5 s, so that it stops later.'
   }
   if (isViaService && failedHop?.type === 'server' && failedHop.fault === 'refused') {
     return 'Check the targetPort of the Service. If only rollouts fail, add a preStop hook that sleeps 5 s.'

@@ -1,3 +1,4 @@
+import { alarmsOf } from '../../lab/diagnosis/alarms'
 import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
 import { noticeStore, notify } from '../session/view/ui-state'
@@ -17,6 +18,14 @@ export async function runToNextCaption(session: Session): Promise<void> {
   // The new caption takes the place of an earlier notice.
   if (result.ok) noticeStore(page).setState({ notice: undefined })
   else if (result.error === 'cancelled') notify(page, stoppedText(result.time))
-  else
-    notify(page, `The clock ran on, but ${result.error}. Apply a manifest or power off a machine.`)
+  else notify(page, `The clock ran on, but ${result.error}. ${adviceOf(session)}`)
+}
+
+/** Says what keeps the cluster from going on, or else what would give it work. */
+function adviceOf({ lab }: Session): string {
+  const { diagnosis, time = 0 } = lab.get() ?? {}
+  const stuck = alarmsOf(diagnosis?.entries ?? [], time).find(
+    ({ entry }) => entry.state === 'stuck',
+  )
+  return stuck?.text ?? 'Apply a manifest or power off a machine.'
 }

@@ -76,7 +76,8 @@ function detailOf({ phase, blocked, terminating, skipped, error }: Drain, isFree
       ? ''
       : ` ${formatCount(skipped, 'DaemonSet pod')} ${pluralize(skipped, 'was')} left in place.`
   if (phase === 'cancelled') return `The node is still cordoned.${daemonSetNote}`
-  if (phase === 'done') return `No new pods start there until you uncordon it.${daemonSetNote}`
+  if (phase === 'done')
+    return `No new pods start there until you uncordon it, except those of DaemonSets.${daemonSetNote}`
   const [first] = blocked
   if (first) return isFree ? 'kubectl retries its refused evictions every 5 s.' : first.why
   if (terminating.length > 0) return `Stopping: ${terminating.join(', ')}.${daemonSetNote}`
