@@ -2,6 +2,8 @@
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import type { Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
+import { runtimeOf } from '../../../cluster/observe/inspection'
+import { leaderInspectors } from '../../../cluster/observe/programs'
 import type { progressKinds } from '../../../explain/statements/progress-kinds'
 import { jsonEqual } from '../../../std/json-equal'
 import { specOf } from './action-checks'
@@ -21,6 +23,15 @@ const isDone = (e: Evidence, workload: Named) =>
   workload.kind.endsWith('Job') ||
   hasSucceeded(e, workload) ||
   e.readyPodsOf(workload).length >= e.wanted(workload)
+
+/** Whether the runtime on a pod's machine is pulling one of its images. */
+function awaitsPull(e: Evidence, { spec }: Pod): boolean {
+  const machine = e.machine(spec.nodeName)
+  const pulls = (machine && runtimeOf(machine)?.pulls) ?? []
+  return [...(spec.initContainers ?? []), ...spec.containers].some(({ image = '' }) =>
+    pulls.some((pull) => pull.image.includes(image)),
+  )
+}
 
 export const progressChecks: ChecksOf<typeof progressKinds> = {
   readyOf({ workload, ready, wanted, reported }, e) {
@@ -45,9 +56,16 @@ export const progressChecks: ChecksOf<typeof progressKinds> = {
     !specOf(e.get(workload)).suspend && e.podsOf(workload).length === 0,
   startsPod: ({ workload }, e) =>
     e.ever.writesOf('Job').some(({ after }) => after && e.belongs(after, workload)),
-  pulling: (_, e) =>
-    e.list<Pod>('Pod').some((pod) => isAlive(pod) && pod.spec.nodeName && !isReady(pod)),
-  autoscalerWaits: ({ autoscaler }, e) => e.get<HorizontalPodAutoscaler>(autoscaler) !== undefined,
+  pulling: (_, e) => e.list<Pod>('Pod').some((pod) => isAlive(pod) && awaitsPull(e, pod)),
+  autoscalerWaits({ autoscaler, isDown }, e) {
+    const { sim, spec } = e.witness.cluster
+    const key = `${autoscaler.namespace}/${autoscaler.name}`
+    const planned = leaderInspectors(sim, spec).autoscaler?.(key)?.forecast?.replicas
+    const target = e.get<HorizontalPodAutoscaler>(autoscaler)?.spec.scaleTargetRef
+    if (!target || planned === undefined) return false
+    const wanted = e.wanted({ ...autoscaler, ...target })
+    return isDown ? planned < wanted : planned > wanted
+  },
   worksAgain: (_, e) => servesApi(e),
   awaitsInit: ({ workload, container }, e) =>
     e
