@@ -85,7 +85,12 @@ function doneStatements(cause: WorkloadCause, progress: WorkloadProgress): reado
   const workload = { kind, name, namespace: '' }
   if (isRollout(cause) && updated < count) return [{ ...progress, kind: 'oldPodsStay', workload }]
   return statementsOf([
-    cause.kind === 'trouble' && { kind: 'worksNow', subjects: [workload], hasKinds: false },
+    cause.kind === 'trouble' && {
+      kind: 'worksNow',
+      subjects: [workload],
+      hasKinds: false,
+      images: [],
+    },
     { kind: 'runsImages', workload, images, count },
     cause.kind === 'created' && isOrdered && count > 1 && { kind: 'inOrder', workload },
   ])

@@ -13,7 +13,9 @@ StatefulSet DaemonSet Job CronJob ReplicationController Service EndpointSlice In
 Gateway GatewayClass HTTPRoute GRPCRoute NetworkPolicy HorizontalPodAutoscaler ConfigMap Secret
 ServiceAccount ResourceQuota LimitRange PriorityClass RuntimeClass PersistentVolumeClaim
 PersistentVolume StorageClass CSIDriver VolumeAttachment PodDisruptionBudget Role RoleBinding
-ClusterRoleBinding Event IPAddressPool.metallb.io L2Advertisement.metallb.io`.split(/\s+/)
+ClusterRole ClusterRoleBinding Event IPAddressPool.metallb.io L2Advertisement.metallb.io`.split(
+  /\s+/,
+)
 
 const kinds = new Set(diagnosedKinds)
 const normalReasons = new Set([

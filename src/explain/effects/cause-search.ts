@@ -1,5 +1,6 @@
 import type { Pod } from '../../api/generated/core-v1'
 import { controllerOf } from '../../api/object'
+import { writeOf } from '../../client/causes'
 import type { CauseRecord, CauseStep, StepObject } from '../../sim/causes'
 
 export type Steps = Pick<CauseRecord, 'step'>
@@ -20,6 +21,14 @@ export function searchCauses<T>(
     cause = steps.step(cause.because[0] ?? 0)
   }
   return undefined
+}
+
+/** Returns the deletion of an owner that the garbage collector's step follows. Undefined if none did. */
+export function ownerDeletionOf(step: CauseStep, steps: Steps): CauseStep | undefined {
+  const cause = steps.step(step.because[0] ?? 0)
+  const deleted = cause?.verb === 'delete' ? writeOf(cause)?.before : undefined
+  const owners = writeOf(step)?.before?.metadata.ownerReferences
+  return owners?.some(({ uid }) => uid === deleted?.metadata.uid) ? cause : undefined
 }
 
 /** Returns the object that the user wrote for a pod. It needs no lookup, so the owner may be gone. */

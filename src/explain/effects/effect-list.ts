@@ -29,10 +29,22 @@ export class EffectList {
   }
 
   add(effect: Effect): void {
+    if (effect.type === 'adopted') this.#forgetRelease(effect)
     const key = `${effect.type} ${effect.reason} ${effect.detail}`
     const known = this.#byHappening.get(key)
     if (known) this.#byHappening.set(key, mergeEffects(known, effect))
     else if (this.#byHappening.size < effectsMax) this.#byHappening.set(key, effect)
+  }
+
+  /** The words of a release describe the pod as it is now, so they end with its adoption. */
+  #forgetRelease({ pods: adopted }: Effect): void {
+    for (const [key, effect] of this.#byHappening) {
+      if (effect.type !== 'released') continue
+      const pods = effect.pods.filter((name) => !adopted.includes(name))
+      const count = effect.count - (effect.pods.length - pods.length)
+      if (pods[0]) this.#byHappening.set(key, { ...effect, pods, count })
+      else this.#byHappening.delete(key)
+    }
   }
 
   /** Returns the effects of a type. With `reasons`, only those that have one of them. */

@@ -45,8 +45,8 @@ const ended: Sentences<Reasons['ended']> = {
   node: ({ pods, was, nodes, nodesVerb }) =>
     `${nodes} ${nodesVerb('is')} no longer eligible, so ${pods} ${was} deleted`,
   jobStopped: ({ owner, some }) => `${owner} deleted ${some} that had not finished`,
-  ownerGone: ({ pods, its }) =>
-    `the garbage collector deleted ${pods}, because ${its} owner was deleted`,
+  ownerGone: ({ pods, its, detail }) =>
+    `the garbage collector deleted ${pods}, because ${its} owner ${detail ? 'is missing' : 'was deleted'}`,
   namespaceGone: ({ pods, was, its }) => `${pods} ${was} deleted with ${its} namespace`,
   taint: ({ pods, was, nodes, detail }) =>
     `${pods} didn't tolerate the taint ${detail} on ${nodes}, and ${was} evicted`,

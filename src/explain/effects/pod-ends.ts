@@ -9,7 +9,7 @@ import type { Happening, Reasons } from '../../lab/explanations/effect'
 import { durationText } from '../../lab/explanations/words'
 import type { CauseStep } from '../../sim/causes'
 import { seconds } from '../../sim/time'
-import { type Steps, searchCauses, workloadOf } from './cause-search'
+import { ownerDeletionOf, type Steps, searchCauses, workloadOf } from './cause-search'
 import { demandOf } from './pod-starts'
 
 export interface PodWrite {
@@ -40,6 +40,7 @@ export function podEndOf(
   if (!before || !isPodActive(before) || (after && isPodActive(after))) return undefined
   const { actor, verb } = step
   const known = reasonsByDeleter.get(actor)
+  if (known === 'ownerGone' && !ownerDeletionOf(step, steps)) return ended(known, 'missing')
   if (known) return ended(known)
   if (after && !after.metadata.deletionTimestamp) return kubeletEnd(after)
   if (verb === 'evict') return ended('evicted')

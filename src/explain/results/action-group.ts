@@ -22,6 +22,7 @@ import { type Change, entryId, mergeChanges, type Verb } from './changes'
 import { Incident, isHarm } from './incident'
 import type { Outcome } from './outcome'
 import { Phases } from './phases'
+import type { Reversal } from './reversals'
 import { Turnover } from './turnover'
 import { VisitTally } from './visit-tally'
 
@@ -69,6 +70,8 @@ export class ActionGroup {
   readonly from: Micros
   /** By the id that the object's entry has, or would have. */
   readonly changes = new Map<string, Change>()
+  /** How controllers have undone those changes, by the same ids. */
+  readonly reversals = new Map<string, Reversal>()
   readonly effects = new EffectList()
   /** The ids of the entries that weren't `ok` at some time, and not because of an earlier action. */
   readonly touched = new Set<string>()
@@ -237,12 +240,19 @@ export class ActionGroup {
     const { object, before, verb } = change
     const id = entryId(object)
     this.changes.set(id, mergeChanges(this.changes.get(id), change))
+    if (change.step.actor === 'user') this.reversals.delete(id)
     // Percentages come to other numbers of pods now.
     if (change.wasResized) this.rules.delete(`rollingLimits ${id}`)
     const isDrained =
       this.changes.get(`node/${(object as Pod).spec?.nodeName}`)?.verb === 'cordoned'
     if (verb === 'deleted' && isReplica(object) && !isDrained) this.hitPods.push(before as Pod)
     this.incident?.noteChange(change)
+  }
+
+  /** A controller can need several writes to undo a change, and the first says the most. */
+  addReversal(reversal: Reversal): void {
+    const id = entryId(reversal.object)
+    if (!this.reversals.has(id)) this.reversals.set(id, reversal)
   }
 
   /** Leaves an object that a later action has written to that action's result. */

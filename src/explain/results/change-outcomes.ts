@@ -16,7 +16,7 @@ import { type Change, entryId, isHelmRollback, replicasOf, type Verb } from './c
 import { subjectOf } from './inputs'
 import { jobCountsOf, triesStatement } from './job-tries'
 import { type Outcome, timed } from './outcome'
-import { remarksOf } from './remarks'
+import { remarksOf, standInImagesOf } from './remarks'
 import { deletionOutcome, drainOutcome, keptClaims } from './removal-outcomes'
 import { rolloutOutcome } from './rollout-outcome'
 import { works } from './tone'
@@ -44,8 +44,12 @@ export function changeOutcome(
   if (scaled[0]) return { ...scalingOutcome(group, scaled, facts), counted: scaled.map(idOf) }
   const deletion = deletionOutcome(group, facts)
   const repairs = repairOutcome(group, diagnosis)?.statements ?? []
-  return deletion && { ...deletion, statements: [...deletion.statements, ...repairs] }
+  const added = [...repairs, ...remarksOf(group, diagnosis).filter(isAboutPods)]
+  return deletion && { ...deletion, statements: [...deletion.statements, ...added] }
 }
+
+/** A workload's remark can say why a deleted pod doesn't return. */
+const isAboutPods = (remark: Statement) => 'entry' in remark && remark.entry.counts !== undefined
 
 const isBatch = ({ kind }: KubeObject) => kind === 'Job' || kind === 'CronJob'
 
@@ -158,6 +162,7 @@ function scalingOutcome(group: ActionGroup, scaled: readonly Change[], facts: Fa
       to: replicasOf(object) ?? 0,
     }
     if (step.actor === 'user') return [{ kind: 'scaled', ...range }]
+    if (group.reversals.has(entryId(object))) return []
     // An autoscaler's figures explain only its latest step.
     const from = replicasOf(writeOf(step)?.before) ?? 0
     const last = { ...range, from, decision: step.decision }
@@ -193,7 +198,8 @@ export function repairOutcome(group: ActionGroup, diagnosis: Diagnosis): Outcome
   if (!repaired.some(({ object, type }) => object || type === 'dns')) return undefined
   const subjects = (workloads[0] ? workloads : repaired).flatMap(({ object }) => object ?? [])
   const opening = hasInput && timed(workloads[0] ? 'Running' : 'Updated', group)
-  const statements = [{ kind: 'worksNow', subjects, hasKinds: true } as const]
+  const images = standInImagesOf(workloads)
+  const statements = [{ kind: 'worksNow', subjects, hasKinds: true, images } as const]
   // A rollout that goes on began earlier, so the result has only a part of its pods.
   const resumed = group.effects.all.filter(({ reason }) => reason === 'template')
   const counted = resumed.flatMap((one) => one.workloads.map(objectId))

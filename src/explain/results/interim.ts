@@ -14,6 +14,7 @@ import { inputOf } from './inputs'
 import { type JobTries, triesOf, triesStatement } from './job-tries'
 import type { Summary } from './outcome'
 import { progressOf } from './progress'
+import { reversalStatement } from './reversals'
 import { updateRuleOf } from './rollout-outcome'
 import { routesOf } from './routes'
 import { absenceOf, faultSurprises, isStillAbsent } from './surprises'
@@ -24,6 +25,7 @@ export interface InterimNotes {
   readonly statements: readonly MaybeStatement[]
   readonly losses: readonly MaybeStatement[]
   readonly absence: MaybeStatement
+  readonly reversal: MaybeStatement
   /** Undefined unless one of the group's Jobs has failed tries. */
   readonly tries: JobTries | undefined
 }
@@ -49,6 +51,7 @@ export function interimNotes(group: ActionGroup, diagnosis: Diagnosis, facts: Fa
   return {
     statements: surprises,
     absence: absenceOf(group, diagnosis, facts),
+    reversal: reversalStatement(group, facts.objects),
     losses: group.turnover.losses(facts.objects),
     tries,
   }
@@ -87,7 +90,8 @@ export function interimOf(
   const tries = notes?.tries && triesStatement(notes.tries, now)
   const isAlarmed = obstacles.some((one) => one.type !== 'machine' && isAlarm(one))
   const progress = isAlarmed || tries ? [] : progressOf(group, diagnosis, now)
-  const isWhole = incident?.isOver && obstacles.length === 0 && !progress[0]
+  const isWhole =
+    incident?.isOver && obstacles.length === 0 && !progress[0] && !group.turnover.unreplacedIds[0]
   // The second place has room for one cause, and Kubernetes works on the others meanwhile.
   const coming =
     alarms[0]?.entry.state === 'stuck' &&

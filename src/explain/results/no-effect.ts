@@ -130,8 +130,11 @@ const template: Rule = ({ before, object }) =>
 
 const binding: Rule = ({ object, isGone }, { objects }, it) => {
   const { subjects = [], roleRef, metadata } = object as RoleBinding
-  if (roleRef.kind === 'Role' && !objects.get('Role', `${metadata.namespace}/${roleRef.name}`))
-    return !isGone && `${it} gives no rights, because Role ${roleRef.name} doesn't exist.`
+  const key = roleRef.kind === 'Role' ? `${metadata.namespace}/${roleRef.name}` : roleRef.name
+  if (!objects.get(roleRef.kind, key))
+    return (
+      !isGone && `${it} gives no rights, because ${roleRef.kind} ${roleRef.name} doesn't exist.`
+    )
   const names = namesOrCount(
     subjects.map(({ name }) => name),
     'subject',
@@ -144,10 +147,12 @@ const binding: Rule = ({ object, isGone }, { objects }, it) => {
   )
 }
 
-const configuration: Rule = (change, { objects }) =>
-  change.isGone &&
-  usesOf(change, activePods(objects, change.object.metadata.namespace)).length > 0 &&
-  'Running pods keep what they have read, but new ones lack it.'
+const configuration: Rule = (change, { objects }) => {
+  const uses = usesOf(change, activePods(objects, change.object.metadata.namespace))
+  if (!change.isGone || !uses[0]) return undefined
+  const fate = uses.every(({ isOptional }) => isOptional) ? 'have to do' : "can't start"
+  return `Running pods keep what they have read, but new ones ${fate} without it.`
+}
 
 const rules: ReadonlyMap<string, Rule> = new Map(
   Object.entries<Rule>({
@@ -164,7 +169,7 @@ const rules: ReadonlyMap<string, Rule> = new Map(
     Secret: configuration,
     Service: service,
     ResourceQuota: ({ isGone }) =>
-      !isGone && noPod('A quota only refuses new objects, and removes none.'),
+      !isGone && noPod('A quota only refuses changes that would exceed it, and removes nothing.'),
     LimitRange: () => forNewPods('A LimitRange'),
     PriorityClass: () => forNewPods('A PriorityClass'),
     PodDisruptionBudget: () => noPod('A budget only limits evictions, as in a drain.'),
@@ -189,12 +194,11 @@ const rules: ReadonlyMap<string, Rule> = new Map(
   }),
 )
 
-/** Returns the parts of the pods' specs that refer to a changed object, such as `volumes`. */
+/** Returns the pods' references to a changed object. */
 const usesOf = ({ object }: Change, pods: readonly Pod[]) =>
   pods
     .flatMap(({ spec }) => [...podSpecReferences(spec, [])])
     .filter(({ type, name }) => type === object.kind && name === object.metadata.name)
-    .map(({ path }) => path[0])
 
 /** Undefined unless pods still have the old data of a changed ConfigMap or Secret. */
 export function oldConfiguration(group: ActionGroup, objects: ObjectStore): MaybeStatement {
@@ -204,7 +208,7 @@ export function oldConfiguration(group: ActionGroup, objects: ObjectStore): Mayb
     const uses = usesOf(
       change,
       activePods(objects, metadata.namespace).filter((one) => !group.pods.has(keyOf(one))),
-    )
+    ).map(({ path }) => path[0])
     const [hasVariables, hasFiles] = [uses.includes('containers'), uses.includes('volumes')]
     if (hasVariables || hasFiles)
       return { kind: 'oldConfiguration', object: subjectOf(change), hasVariables, hasFiles }
@@ -227,10 +231,11 @@ function resentImage(command: ActionGroup['command'], objects: ObjectStore): str
 
 /** For a group without effects. */
 export function noEffectOf(
-  { changes, pods, command }: ActionGroup,
+  { changes, reversals, pods, command }: ActionGroup,
   facts: Facts,
 ): readonly Statement[] {
-  const [reason] = [...changes.values()].flatMap((change) => {
+  const [reason] = [...changes].flatMap(([id, change]) => {
+    if (reversals.has(id)) return []
     const it = changes.size > 1 ? `The ${change.object.kind}` : 'It'
     const found = rules.get(typeOf(change.object))?.(change, facts, it)
     const own: Reason | false | undefined =

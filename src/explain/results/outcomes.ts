@@ -101,7 +101,7 @@ function revisionOf({ release }: ActionGroup): MaybeStatement {
   )
 }
 
-/** Undefined while there is harm, and if the user has removed all that the fault hit. */
+/** Undefined while there is harm, and if nothing has healed, as when the user removed what was hit. */
 function incidentOutcome(
   group: ActionGroup,
   diagnosis: Diagnosis,
@@ -118,6 +118,12 @@ function incidentOutcome(
   const isRemoved = (id: string) => changes.has(id) && !entryOf(diagnosis, id)?.counts?.wanted
   const workloads = [...hit].filter((id) => !/^(service\/|dns$)/.test(id))
   if (workloads[0] && workloads.every(isRemoved)) return undefined
+  // A workload can be `ok` without the pod that it has lost, as a DaemonSet is after a taint.
+  if (group.turnover.unreplacedIds.some((id) => hit.has(id) && !changes.has(id))) return undefined
+  // A lost machine often takes a DNS pod along, which the user's app may never notice.
+  const isUnhurt = !group.effects.all[0] && visits.failedCount === 0
+  if (isUnhurt && hit.size === 1 && hit.has('dns') && machineOutcome(group, diagnosis, facts))
+    return undefined
   // Visits can go on failing for a moment after the pods are back.
   const failedAt = appAlarms(diagnosis.entries)[0] ? undefined : visits.last?.startedAt
   const end = Math.max(to, failedAt ?? 0, changes.size > 0 ? group.to : 0)
@@ -169,6 +175,7 @@ function machineOutcome(
     const statements: readonly MaybeStatement[] = [
       { kind: 'fault', ...alarm },
       !group.effects.all[0] &&
+        !group.incident &&
         !appAlarms(diagnosis.entries)[0] &&
         plane?.state === 'ok' && { kind: 'nothingToHeal' },
       plane?.state === 'ok' &&

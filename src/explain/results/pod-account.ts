@@ -1,7 +1,7 @@
 // Accounts for every effect on the user's pods: by the headline, in a sentence, or in a count.
 import { isPodActive } from '../../api/machinery/pod-phase'
 import { controllerOf } from '../../api/object'
-import { type Diagnosis, entryOf, objectId } from '../../lab/diagnosis/diagnosis'
+import { type Diagnosis, entryOf, machineId, objectId } from '../../lab/diagnosis/diagnosis'
 import type { Effect } from '../../lab/explanations/effect'
 import type { Mention } from '../../lab/explanations/result'
 import type { StepObject } from '../../sim/causes'
@@ -56,7 +56,10 @@ export function podAccount(group: ActionGroup, context: Context): PodAccount {
     if (isReplaced) mentions.set(replacement, 'named')
     const isBrief = effect.reason === 'nodeLost' && context.namesToleration
     const stated: Effect = isBrief ? { ...effect, reason: 'evicted' } : effect
-    statements.push({ kind: 'effect', effect: stated, isReplaced }, runningOf(effect, group))
+    statements.push(
+      { kind: 'effect', effect: stated, isReplaced },
+      runningOf(effect, group, context),
+    )
   }
   if (otherCount > 0) statements.push({ kind: 'moreEffects', count: otherCount })
   return { statements, mentions }
@@ -69,10 +72,10 @@ function isImplied(
   { counted }: Context,
 ): boolean {
   const { type, reason, pods, controller } = effect
-  if (reason === 'deleted')
-    return pods.every((name) =>
-      effect.workloads.some((one) => changes.has(objectId({ ...one, kind: 'Pod', name }))),
-    )
+  const isWritten = (name: string) =>
+    effect.workloads.some((one) => changes.has(objectId({ ...one, kind: 'Pod', name })))
+  if (reason === 'deleted') return pods.every(isWritten)
+  if (reason === 'created' && pods.every(isWritten)) return true
   // A new pod often waits for a moment, as for its volume.
   if (type === 'placed') {
     const added = effects.of('added').flatMap((one) => one.pods)
@@ -104,10 +107,15 @@ function isImplied(
 }
 
 /** Undefined unless pods were released, and all of them still run without a controller. */
-function runningOf({ type, count, pods, workloads }: Effect, group: ActionGroup): MaybeStatement {
+function runningOf(
+  { type, count, pods, workloads }: Effect,
+  group: ActionGroup,
+  { diagnosis }: Context,
+): MaybeStatement {
   const running = pods
     .flatMap((name) => group.pods.get(`${workloads[0]?.namespace}/${name}`) ?? [])
     .filter((pod) => isPodActive(pod) && pod.status.phase === 'Running' && !controllerOf(pod))
+    .filter(({ spec }) => entryOf(diagnosis, machineId(spec.nodeName ?? ''))?.state === 'ok')
   return (
     type === 'released' &&
     running.length >= count && { kind: 'releasedRun', pods: running.map(nameOf) }

@@ -9,11 +9,11 @@ import type { MaybeStatement, Statement } from '../statements/statement'
 import type { ActionGroup } from './action-group'
 
 /** Returns what the group's objects lack although they are `ok`, such as an external address. */
-export function remarksOf({ changes }: ActionGroup, diagnosis: Diagnosis): readonly Statement[] {
+export function remarksOf(group: ActionGroup, diagnosis: Diagnosis): readonly Statement[] {
+  const ids = new Set([...group.changes.keys(), ...group.turnover.unreplacedIds])
   return diagnosis.entries
     .filter(
-      ({ id, state, cause }) =>
-        state === 'ok' && cause && changes.has(id) && !traitsOf(cause).warns,
+      ({ id, state, cause }) => state === 'ok' && cause && ids.has(id) && !traitsOf(cause).warns,
     )
     .map((entry) => ({ kind: 'remark', entry, text: namedText(entry, 0, diagnosis) }))
 }
@@ -35,6 +35,11 @@ export function warningsOf(
 
 const subjectsOf = (entries: readonly Entry[]) => entries.flatMap(({ object }) => object ?? [])
 
+/** Returns the images for which the entries' workloads run stand-ins. */
+export const standInImagesOf = (entries: readonly (Entry | undefined)[]): readonly string[] => [
+  ...new Set(entries.flatMap((entry) => entry?.standIn ?? [])),
+]
+
 /** Undefined unless the group has started an image whose program is unknown. */
 export function standInsOf(
   { changes, earlier }: ActionGroup,
@@ -43,7 +48,7 @@ export function standInsOf(
   const started = entries.filter(
     ({ id, standIn }) => standIn && changes.has(id) && standIn !== entryOf(earlier, id)?.standIn,
   )
-  const images = [...new Set(started.flatMap(({ standIn }) => standIn ?? []))]
+  const images = standInImagesOf(started)
   const serves = started.some(({ object }) => !object?.kind.endsWith('Job'))
   return images[0] && { kind: 'standIns', workloads: subjectsOf(started), images, serves }
 }

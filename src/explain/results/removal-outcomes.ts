@@ -5,7 +5,7 @@ import type { StatefulSet } from '../../api/generated/apps-v1'
 import type { Namespace, Node, Pod } from '../../api/generated/core-v1'
 import { findCondition } from '../../api/machinery/conditions'
 import { isPodTerminal } from '../../api/machinery/pod-phase'
-import { controllerOf, keyOf } from '../../api/object'
+import { controllerOf } from '../../api/object'
 import { type Diagnosis, entryOf, machineId } from '../../lab/diagnosis/diagnosis'
 import { longText } from '../../lab/diagnosis/text'
 import { namedWaitMin } from '../../lab/explanations/result'
@@ -29,6 +29,17 @@ const namespaceDelay = seconds(7)
 
 const nodeOf = ({ object }: Change) => (object as Pod).spec?.nodeName
 
+/** Undefined unless the user has uncordoned a node after evictions from it. */
+function undoneDrain(group: ActionGroup, node: string): Outcome | undefined {
+  if (group.changes.get(`node/${node}`)?.verb !== 'uncordoned') return undefined
+  const pods = group
+    .changesBy('evicted')
+    .filter((one) => nodeOf(one) === node && !isSystemNamespace(one.object.metadata.namespace))
+    .map(subjectOf)
+  const type = pods[0] ? 'effect' : 'cause'
+  return { type, statements: [{ kind: 'drainUndone', node, pods }], tone: 'plain' }
+}
+
 /** Undefined unless the action has cordoned a node, or has evicted pods from one that is cordoned. */
 export function drainOutcome(
   group: ActionGroup,
@@ -37,7 +48,7 @@ export function drainOutcome(
 ): Outcome | undefined {
   const cordoned = group.changesBy('cordoned').map(({ object }) => object.metadata.name)
   const node = cordoned.at(-1) ?? group.changesBy('evicted').map(nodeOf).at(-1) ?? ''
-  if (!objects.get<Node>('Node', node)?.spec?.unschedulable) return undefined
+  if (!objects.get<Node>('Node', node)?.spec?.unschedulable) return undoneDrain(group, node)
   const removed = group.changesBy('evicted', 'deleted')
   const evicted = removed.filter((one) => nodeOf(one) === node)
   const movableOn = (name: string) =>
@@ -125,12 +136,6 @@ export function deletionOutcome(group: ActionGroup, { objects, now }: Facts): Ou
   const released = deleted.find(
     ({ before }) => before?.metadata.deletionTimestamp && before.metadata.finalizers?.[0],
   )
-  const recreated = deleted.find(
-    ({ object }) =>
-      typeOf(object) !== 'Pod' &&
-      objects.controllerOf(object) &&
-      objects.get(object.kind ?? '', keyOf(object)),
-  )
   const isBare = ({ object }: Change) => typeOf(object) === 'Pod' && !controllerOf(object)
   const [last] = deleted.filter(isBare).toSorted((a, b) => b.writtenAt - a.writtenAt)
   const isSlow = last?.isGone && last.writtenAt - group.from >= namedWaitMin
@@ -143,7 +148,6 @@ export function deletionOutcome(group: ActionGroup, { objects, now }: Facts): Ou
     statements: [
       stopping[0] && { kind: 'stillStopping', pods: stopping.map(nameOf) },
       released && { kind: 'finalizerRemoved', object: subjectOf(released) },
-      recreated && { kind: 'recreated', object: subjectOf(recreated) },
       keptClaims(deleted, objects),
     ],
     tone: 'plain',

@@ -19,6 +19,7 @@ import {
 } from '../statements/statement'
 import { type ActionGroup, isRelieved } from './action-group'
 import { contrastOf } from './change-outcomes'
+import { hookStatement } from './helm-hooks'
 import { inputOf } from './inputs'
 import { type InterimNotes, interimOf } from './interim'
 import type { Outcome } from './outcome'
@@ -87,6 +88,9 @@ export function accountOf(group: ActionGroup, present: Present): Account {
   const losses = present.notes?.losses ?? []
   const found = statementsOf([
     outcome && group.isRestored && { kind: 'restored' },
+    present.notes?.reversal,
+    hookStatement(group),
+    requests.lostVisits,
     ...summary.statements.filter((one) => !isOutdated(one, group, diagnosis)),
     ...pods.statements,
     ...warnings.map((entry): Statement => ({ kind: 'warning', entry, text: longText(entry, now) })),

@@ -8,9 +8,11 @@ import type { VisitTally } from './visit-tally'
 export interface RequestAccount {
   /** About failures that have ended. */
   readonly failures?: MaybeStatement
+  /** Takes the place of `failures` for a rollout, whose result they belong to. */
+  readonly lostVisits?: MaybeStatement
   /** What matters less than the rest of the result, such as that none has failed. */
   readonly aside?: MaybeStatement
-  readonly failedCount?: number
+  readonly failedCount?: number | undefined
   /** Has the failures that go on. Undefined if none do. */
   readonly failing?: VisitTally | undefined
   /** Undefined unless visits get a client error. */
@@ -27,12 +29,31 @@ export function requestAccount(
   const failing = [group.laterVisits, group.failingVisits].find((one) => one?.hasRecentFailure(now))
   if (failing && !group.isOpen) return { failing, rejection }
   if (!outcome) return openAccount(group, now)
+  const lostVisits = rolloutLoss(group, outcome)
+  if (lostVisits)
+    return {
+      lostVisits,
+      failedCount: isCounted(group) ? group.visits.failedCount : undefined,
+      rejection,
+    }
   // Failures before or after the action would make its count look wrong beside the timeline.
   if (group.hadEarlierFailures && !group.incident?.isOver) {
     const lags = outcome.tone === 'good' && visits.hasRecentFailure(now)
     return { aside: lags && { kind: 'cardLags' }, rejection }
   }
   return { ...closedAccount(group, outcome), rejection }
+}
+
+const isCounted = ({ hadEarlierFailures, hasUncountedFailure }: ActionGroup): boolean =>
+  !hadEarlierFailures && !hasUncountedFailure
+
+/** Undefined unless visits have failed during a finished rollout. A repair isn't blamed for them. */
+function rolloutLoss(group: ActionGroup, { tone, statements }: Outcome): MaybeStatement {
+  const isRollout = group.changesBy('updated', 'restarted', 'rolled-back').length > 0
+  if (!isRollout || tone !== 'good' || group.isOpen || group.incident) return undefined
+  const isRepair = statements.some((one) => one && one.kind === 'worksNow')
+  if (isRepair && group.hadEarlierFailures) return undefined
+  return group.visits.lostSince(group.from, isCounted(group))
 }
 
 function openAccount({ incident, hasUncountedFailure }: ActionGroup, now: Micros): RequestAccount {

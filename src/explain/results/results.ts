@@ -34,6 +34,7 @@ import { sharesResult } from './own-facts'
 import { Phases } from './phases'
 import { refusalsOf } from './refusals'
 import { type Account, accountOf, refusalAccount, reportOf } from './report'
+import { reversalOf } from './reversals'
 import { isLoss } from './turnover'
 import { VisitTally } from './visit-tally'
 
@@ -247,6 +248,8 @@ export class Results {
       this.#groups.front.addChange(this.#changes.read(step, write))
     }
     for (const group of this.#groups.all) {
+      const reversal = reversalOf(step, group, this.#sources)
+      if (reversal) group.addReversal(reversal)
       group.noteVersion(object, step.time, !write.after)
       if (typeOf(object) !== 'PersistentVolumeClaim' || step.action?.origin === 'kubarium') continue
       if (!write.before) group.turnover.newClaims.add(keyOf(object))

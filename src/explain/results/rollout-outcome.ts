@@ -11,6 +11,7 @@ import type { ActionGroup } from './action-group'
 import { type Change, entryId, isHelmRollback, replicasOf } from './changes'
 import { inputOf, subjectOf } from './inputs'
 import { type Outcome, timed } from './outcome'
+import { standInImagesOf } from './remarks'
 import { works } from './tone'
 
 const progressOf = ({ object }: Change) => workloadProgress(object as Workload)
@@ -51,12 +52,15 @@ export function rolloutOutcome(
     )
   })
   const replacement = isRepair || unfinished[0] ? [] : replacementOf(group, rollouts)
+  const standIns = standInImagesOf(
+    rollouts.map(({ object }) => entryOf(diagnosis, entryId(object))),
+  )
   const isRollback = isHelmRollback(group) || rollouts.every(({ verb }) => verb === 'rolled-back')
   return {
     type: 'updated',
     ...timed(isRollback ? 'Rolled back' : 'Updated', group),
     statements: [
-      isRepair && { kind: 'worksNow', subjects: workloads, hasKinds: false },
+      isRepair && { kind: 'worksNow', subjects: workloads, hasKinds: false, images: standIns },
       ...unfinished,
       ...replacement,
       !replacement[0] && !other && templateEdit(first),

@@ -111,8 +111,12 @@ function emptyWorkers(group: ActionGroup, diagnosis: Diagnosis, facts: Facts): M
   if (group.command?.verb === 'crashProcess' || group.effects.of('ended', 'pressure')[0])
     return undefined
   const isServing = (pod: Pod) => isMovable(pod) && isPodActive(pod) && pod.spec.nodeName
+  // Workers also become Ready again when a master or a load balancer returns, without having been away.
+  const repaired = group.command?.machine
+  const wasAway = (id: string) => !repaired || id === repaired || group.booted.has(id)
+  const restored = group.restoredIn(diagnosis).filter(({ type }) => type === 'machine')
   const returned = new Set([
-    ...group.restoredIn(diagnosis).flatMap((one) => (one.type === 'machine' ? machineOf(one) : [])),
+    ...restored.map(machineOf).filter(wasAway),
     ...group.changesBy('uncordoned').map(({ object }) => object.metadata.name),
   ])
   const empty = (machinery?.state.machines ?? [])

@@ -69,11 +69,13 @@ export function toneOf(group: ActionGroup, evidence: Evidence): ActionReport['to
   const ranks = statements.filter(({ kind }) => kind !== 'guessedSuccess').map(rankOf)
   if (isFailing || hasAlarm || ranks.includes('warning') || outcome.tone === 'warn') return 'warn'
   if (isOpen) return 'busy'
+  if (statements.some(({ kind }) => kind === 'reversed')) return 'warn'
   if (outcome.tone !== 'good') return outcome.tone
   if (ranks.includes('loss')) return 'warn'
   const lacksPods = diagnosis.entries.some(
     ({ id, counts }) =>
       counts && counts.wanted > 0 && counts.ready === 0 && group.isAbout(id) && !/job\//.test(id),
   )
-  return isGuess || isCardRed || lacksPods ? 'plain' : 'good'
+  const isUnfinished = statements.some(({ kind }) => kind === 'awaitsHook')
+  return isGuess || isUnfinished || isCardRed || lacksPods ? 'plain' : 'good'
 }

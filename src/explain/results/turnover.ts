@@ -5,6 +5,7 @@ import { controllerOf, type KubeObject, keyOf } from '../../api/object'
 import { objectId } from '../../lab/diagnosis/diagnosis'
 import type { Effect } from '../../lab/explanations/effect'
 import type { Micros } from '../../sim/time'
+import { groupBy } from '../../std/group-by'
 import type { ObjectStore } from '../diagnosis/object-store'
 import { nameOf } from '../diagnosis/verdict'
 import type { Subject } from '../statements/kind'
@@ -59,6 +60,16 @@ export class Turnover {
     )
     const having = (type: Effect['type']) => own.filter(({ effect }) => effect.type === type)
     return { ended: having('ended'), added: having('added') }
+  }
+
+  /** The ids of the workloads that have got fewer new pods than the user has deleted. */
+  get unreplacedIds(): readonly string[] {
+    const deleted = this.pods.filter(
+      ({ effect }) => effect.reason === 'deleted' && effect.controller,
+    )
+    return [...groupBy(deleted, ({ effect }) => objectId(effect.workloads[0]!))]
+      .filter(([, all]) => this.of(all[0]!.effect.workloads[0]!).added.length < all.length)
+      .map(([id]) => id)
   }
 
   /** Makes room in the first place for another action of the same result. */

@@ -100,6 +100,13 @@ export class VisitTally {
     return status && isRecent ? { kind: 'rejected', status, isRecent } : undefined
   }
 
+  /** States the failures of a rollout. Undefined if no visit that began since `from` has failed. */
+  lostSince(from: Micros, isCounted: boolean): Statement | undefined {
+    if (!this.#noun || !this.last || this.last.startedAt < from) return undefined
+    const failed = isCounted ? this.failedCount : undefined
+    return { kind: 'lostVisits', noun: this.#noun, failed }
+  }
+
   /** Undefined without visits. */
   count(): Statement | undefined {
     const [noun, failed] = [this.#noun, this.failedCount]

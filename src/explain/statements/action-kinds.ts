@@ -5,6 +5,7 @@ import type { HelmRevision } from '../../lab/inspections/helm-release'
 import type { StepAction } from '../../sim/causes'
 import { type Micros, seconds } from '../../sim/time'
 import { shortenEnd } from '../../std/shorten'
+import { actorTitle } from '../stories/actors'
 import { type Mutation, mutationText } from '../stories/admission-items'
 import { describeCommand } from '../stories/command-clauses'
 import { helmAction } from '../stories/helm-steps'
@@ -33,9 +34,9 @@ export type Finish =
   | 'Recovered'
 
 /** Empty if the action began earlier than its result. */
-function after(micros: Micros | undefined): string {
+function after(micros: Micros | undefined, preposition = 'after'): string {
   if (micros === undefined) return ''
-  return ` after ${micros < seconds(1) / 2 ? 'less than 1 s' : durationText(micros)}`
+  return ` ${preposition} ${micros < seconds(1) / 2 ? 'less than 1 s' : durationText(micros)}`
 }
 
 export interface Edit {
@@ -52,12 +53,55 @@ function writesText({ verb, objects }: Writes): string {
   return `${subject} ${pluralize(objects.length, 'was')} ${verb}`
 }
 
+/** What a controller did to an object, against the user's write. */
+export type Undoing =
+  /** `collected` is the garbage collector's deletion, and `replaced` makes an object with another name. */
+  | { readonly type: 'collected' | 'deleted' | 'recreated' | 'replaced' }
+  | { readonly type: 'scaled'; readonly count: number; readonly isBack: boolean }
+  | { readonly type: 'restored'; readonly fields: readonly string[] }
+
+/** `source` is the object that the controller works from, and `field` the part of it that decided. */
+export type Reversed = About & { actor: string; undoing: Undoing; source?: Subject; field?: string }
+
+function undoingText({ object, undoing }: Reversed): string {
+  switch (undoing.type) {
+    case 'collected':
+    case 'deleted':
+      return `deleted ${title(object)} again`
+    case 'recreated':
+      return `created ${title(object)} again`
+    case 'replaced':
+      return `replaced ${title(object)} with a new one`
+    case 'scaled':
+      return `scaled ${title(object)} ${undoing.isBack ? 'back ' : ''}to ${pods(undoing.count)}`
+    case 'restored':
+      return `undid your change to ${formatFields(undoing.fields)} of ${title(object)}`
+  }
+}
+
+function reversalText(reversed: Reversed): readonly string[] {
+  const { object, actor, undoing, source, field } = reversed
+  if (undoing.type === 'collected') {
+    const place = object.namespace && ` in the namespace ${object.namespace}`
+    return [
+      `The garbage collector deleted ${title(object)}, because its owner doesn't exist${place}.`,
+      'Remove ownerReferences from its manifest.',
+      'An owner counts only if its UID matches.',
+    ]
+  }
+  const controller = actor.endsWith('.js') ? actor : `The ${actorTitle(actor)}`
+  const advice = source ? [`Change ${field ? `${field} of ` : ''}${title(source)} instead.`] : []
+  return [`${controller} ${undoingText(reversed)}.`, ...advice]
+}
+
+type Hook = { hook: Subject; events: readonly string[] }
+
 export const actionKinds = {
-  finished: kind('opening', ({ verb, micros }: { verb: Finish; micros: Micros }) =>
-    verb === 'Recovered'
-      ? `Recovered${after(micros)}, with your help.`
-      : `${verb}${after(micros)}.`,
-  ),
+  finished: kind('opening', ({ verb, micros }: { verb: Finish; micros: Micros }) => {
+    if (verb === 'Recovered') return `Recovered${after(micros)}, with your help.`
+    // “Rolled back after 1 s” would read as the age of the update.
+    return `${verb}${after(micros, verb === 'Rolled back' ? 'in' : 'after')}.`
+  }),
   drainTook: kind(
     'opening',
     ({ node, micros }: { node: string; micros?: Micros }) => `Drained ${node}${after(micros)}.`,
@@ -69,6 +113,14 @@ export const actionKinds = {
   ),
   helm: kind('input', ({ release }: { release: HelmRevision }) => `Helm ${helmAction(release)}.`),
   helmWorks: kind('progress', (of: { release: HelmRevision }) => `Helm ${helmAction(of.release)}.`),
+  awaitsHook: kind('point', ({ hook, events }: Hook) => [
+    `Helm waits for ${title(hook)}, which is a ${formatList(events)} hook.`,
+    'Helm goes on only when the hook has succeeded.',
+  ]),
+  isHook: kind(
+    'note',
+    ({ hook, events }: Hook) => `Helm ran ${title(hook)} as a ${formatList(events)} hook.`,
+  ),
   nothingWritten: kind('input', () => 'No workload has changed.'),
   wrote: kind('input', ({ writes }: { writes: readonly Writes[] }) => {
     const clauses = writes.map(writesText)
@@ -102,6 +154,9 @@ export const actionKinds = {
     `“${shortenEnd(line, 80)}” was refused.`,
     ...errors.map((error, index) => `${index > 0 ? 'Another' : 'The'} error is “${error}”.`),
   ]),
+  reversed: kind('point', reversalText),
+  /** The action has also deleted objects that stay gone, which matters more. */
+  alsoReversed: kind('detail', reversalText),
   restored: kind(
     'point',
     () => "etcd's data was replaced, so the cluster has the objects of that data.",
@@ -133,7 +188,6 @@ export const actionKinds = {
     ({ pods: all }: { pods: Subjects }) =>
       `${pods(all.length)} ${pluralize(all.length, 'is')} still stopping.`,
   ),
-  recreated: kind('detail', ({ object }: About) => `Its owner created ${title(object)} again.`),
   claimsStay: kind('detail', (_: About) => "A StatefulSet's claims stay, with their data."),
   podsLost: kind('loss', ({ pods: all }: { pods: Subjects }) => {
     const which =

@@ -79,7 +79,8 @@ export const clusterKinds = {
   cordoned: kind('point', ({ node }: OnNode) => `${node} is cordoned.`),
   closedToPods: kind(
     'detail',
-    ({ node }: OnNode) => `No new pods start on ${node} until you uncordon it.`,
+    ({ node }: OnNode) =>
+      `No new pods start on ${node} until you uncordon it, except those of DaemonSets.`,
   ),
   podsStay: kind('detail', (_: OnNode) => 'Its pods stay.'),
   drained: kind('point', ({ node }: OnNode) => `${node} is drained.`),
@@ -87,6 +88,11 @@ export const clusterKinds = {
     `${node} isn't drained yet.`,
     `${pods(count)} ${pluralize(count, 'is')} still there.`,
   ]),
+  drainUndone: kind(
+    'point',
+    ({ node, pods: all }: OnNode & { pods: Subjects }) =>
+      `You uncordoned ${node} after its drain had evicted ${all.length || 'none'} of your pods.`,
+  ),
   onlyCordoned: kind('reason', ({ node }: OnNode) => `${node} is only cordoned, so its pods stay.`),
 
   noPodChanged: kind('nothing', ({ verb, isOwnOnly, image }: NoPodChanged) => {

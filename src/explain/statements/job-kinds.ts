@@ -55,7 +55,7 @@ export const jobKinds = {
           limitText(limit),
         ]
       const start = `${title(workload)} starts ${next} in ${countdownText(delay)}.`
-      return [start, limitText(limit), 'Each failure lengthens the back-off.']
+      return [start, limitText(limit), 'Each failure doubles the back-off, up to 10 min.']
     },
   ),
   jobExpired: kind(

@@ -100,6 +100,12 @@ export const requestKinds = {
     'failures',
     ({ noun, failed }: Counted & { failed: number }) => `${formatCount(failed, noun)} failed.`,
   ),
+  /** `failed` is undefined if requests also failed before or after, so that a count would mislead. */
+  lostVisits: kind(
+    'warning',
+    ({ noun, failed }: Counted & { failed: number | undefined }) =>
+      `${failed ? formatCount(failed, noun) : `Some ${noun}s`} failed during the rollout.`,
+  ),
   failing: kind(
     'failures',
     ({ noun }: Counted) => `${capitalize(noun)}s have failed in the last ${recentSeconds} s.`,

@@ -24,6 +24,9 @@ type AboutAll = { workloads: Subjects }
 type Range = About & { from: number; to: number }
 type Resize = Range & { decision: Decision | undefined }
 
+/** `images` are those for which the subjects run stand-ins. */
+type Working = { subjects: Subjects; hasKinds: boolean; images: readonly string[] }
+
 /** How many pods were replaced at once. Undefined if no rule limited that. */
 export type Pace = number | 'all' | undefined
 /** What a new pod mounts in place of the old one's claims. */
@@ -77,9 +80,12 @@ export const workloadKinds = {
       `${names(workloads)} ${pluralize(workloads.length, 'has')} succeeded.`,
   ),
   needsNoPods: kind('detail', ({ workload }: About) => `${workload.name} needs no pods now.`),
-  worksNow: kind('state', ({ subjects, hasKinds }: { subjects: Subjects; hasKinds: boolean }) => {
+  worksNow: kind('state', ({ subjects, hasKinds, images }: Working) => {
     if (!subjects[0]) return 'DNS works now.'
-    return `${hasKinds ? titles(subjects) : names(subjects)} ${agree(subjects, 'work')} now.`
+    const works = `${hasKinds ? titles(subjects) : names(subjects)} ${agree(subjects, 'work')} now`
+    if (!images[0]) return `${works}.`
+    const code = images[1] ? `${images.length} images` : images[0]
+    return `${works}, but only with a stand-in, so the code of ${code} didn't run.`
   }),
   othersReady: kind(
     'contrast',
@@ -115,7 +121,7 @@ export const workloadKinds = {
       ...(serves
         ? [
             'A stand-in counts as working if requests reach it.',
-            "The image's code doesn't run, so Kubarium can't see calls that are only there.",
+            "The image's code doesn't run, so Kubarium doesn't know which other calls it would make.",
           ]
         : []),
     ],
@@ -176,7 +182,7 @@ export const workloadKinds = {
   ),
   inOrder: kind(
     'reason',
-    (_: About) => 'A StatefulSet creates a pod only when those before it are ready.',
+    (_: About) => 'By default, a StatefulSet creates a pod only when those before it are ready.',
   ),
   constraint: kind(
     'placement',
@@ -241,8 +247,8 @@ export const workloadKinds = {
   replacement: kind('background', (all: About & { claims: Claims; hasEmptyDir: boolean }) => {
     const how =
       all.claims === 'none'
-        ? 'is a new pod with another name'
+        ? 'gets another name'
         : `mounts ${all.claims === 'same' ? 'the same' : 'a new'} claim`
-    return `A replacement in ${all.workload.name} ${how}${all.hasEmptyDir ? ', and its emptyDir starts empty' : ''}.`
+    return `A replacement pod of ${title(all.workload)} ${how}${all.hasEmptyDir ? ', and its emptyDir starts empty' : ''}.`
   }),
 }

@@ -14,6 +14,7 @@ export interface Reasons {
     | 'node'
     /** Its Job has finished, or was suspended. */
     | 'jobStopped'
+    /** `missing` if no deletion of the owner led to it, as for a copy from another namespace. */
     | 'ownerGone'
     | 'namespaceGone'
     /** The taint. */

@@ -210,7 +210,9 @@ it('counts failed visits without guessing their cause, and claims no restart of 
   c.perform({ ...visitors, perSecond: 20 })
   for (const { metadata } of podsOf(c, 'web')) c.delete(PODS, `default/${metadata.name}`)
   c.advance(seconds(30))
-  expect(result()).toMatch(/made new ones\. \d+ visits failed\. A replacement in web/)
+  expect(result()).toMatch(
+    /made new ones\. \d+ visits failed\. A replacement pod of Deployment web/,
+  )
   c.apply(
     '{apiVersion: batch/v1, kind: Job, metadata: {name: a}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: nginx}]}}}}',
   )

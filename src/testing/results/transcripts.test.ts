@@ -19,6 +19,11 @@ const claim = `---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {nam
 const failingJob = `---\n{apiVersion: batch/v1, kind: Job, metadata: {name: migrate}, spec: {backoffLimit: 2, template: {spec: {restartPolicy: Never, containers: [{name: main, image: busybox, command: [sh, -c, "sleep 3; exit 1"]}]}}}}`
 const waitForDb =
   'initContainers: [{name: wait-db, image: busybox, command: [sh, -c, "until nslookup db.default.svc.cluster.local; do sleep 2; done"]}]'
+const stray = (kind: string, rest: string) =>
+  apply(
+    `---\n{apiVersion: v1, kind: ${kind}, metadata: {name: copy, ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web, uid: abc, controller: true}]}, ${rest}}`,
+  )
+const hook = `---\n{apiVersion: batch/v1, kind: Job, metadata: {name: migrate, annotations: {helm.sh/hook: pre-install, helm.sh/hook-delete-policy: hook-succeeded}}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: busybox, command: [sleep, "12"]}]}}}}`
 const undo = 'kubectl rollout undo deploy/welcome'
 
 /** Each line is typed once the one before has its result. */
@@ -136,6 +141,39 @@ const scripts: readonly (readonly [string, Partial<ClusterSpec>, ...string[]])[]
     'kubectl delete deploy welcome',
     'kubectl create ns team; kubectl -n team create deploy app --image=nginx --replicas=2',
     'kubectl delete ns team',
+  ],
+  [
+    'Changes that a controller undoes',
+    { workers: 1 },
+    'lab stopTraffic; kubectl scale rs -l app=welcome --replicas=5',
+    'kubectl scale rs -l app=welcome --replicas=0',
+    'kubectl set image rs -l app=welcome nginx=nginx:1.28',
+    'kubectl delete endpointslice -l kubernetes.io/service-name=welcome',
+    'kubectl delete endpoints welcome',
+    `kubectl patch clusterrole view -p 'rules: []'`,
+    'kubectl create cm notes; kubectl delete cm --all',
+    stray('Secret', 'stringData: {A: b}'),
+    stray('Pod', 'spec: {containers: [{name: web, image: nginx}]}'),
+    'kubectl autoscale deploy welcome --min=2 --max=4',
+    'kubectl scale deploy welcome --replicas=1; sleep 16',
+    'kubectl scale deploy welcome --replicas=6; sleep 16',
+  ],
+  [
+    'What is gone, or only seems to work',
+    { workers: 2 },
+    'lab stopTraffic; kubectl create rolebinding rb --clusterrole=veiw --serviceaccount=default:app',
+    'kubectl run tmp --image=busybox --restart=Never --rm -i -- true',
+    `helm create shop; echo '${hook}' > shop/templates/hook.yaml; helm install shop ./shop`,
+    apply(
+      workload('Deployment', 'api', 'image: yourname/api, envFrom: [{secretRef: {name: key}}]'),
+    ),
+    'kubectl create secret generic key',
+    'kubectl delete secret key',
+    'kubectl delete deploy/api deploy/shop svc/shop',
+    'kubectl drain worker-1 --ignore-daemonsets & sleep 0.5; kubectl uncordon worker-1',
+    apply(workload('DaemonSet', 'agent', 'image: nginx')),
+    'kubectl taint node worker-1 team=a:NoSchedule',
+    'kubectl delete pod -l app=agent --field-selector spec.nodeName=worker-1',
   ],
   [
     'Room on one worker',

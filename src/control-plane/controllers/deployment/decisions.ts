@@ -53,6 +53,8 @@ export function explainNewSet(record: CauseRecord, { deployment, sets }: Rollout
     because = laterCause(because, causeOf(step))
     break
   }
+  // A ReplicaSet whose template was edited no longer counts as the one for this template.
+  for (const rs of sets) because = laterCause(because, foreignScaling(record, rs))
   if (isRollingUpdate(deployment) || sets.length === 0) {
     return explain('found no ReplicaSet for this pod template', because)
   }

@@ -16,7 +16,7 @@ type Denied = { readonly user: User; readonly access: AccessAttributes }
 const bindingsIn = (e: Evidence) =>
   ['RoleBinding', 'ClusterRoleBinding'].flatMap((kind) => e.list<RoleBinding>(kind))
 
-const roleNameOf = ({ metadata, roleRef: { kind, name } }: RoleBinding): Named => ({
+export const roleNameOf = ({ metadata, roleRef: { kind, name } }: RoleBinding): Named => ({
   kind,
   name,
   namespace: kind === 'Role' ? metadata.namespace : '',

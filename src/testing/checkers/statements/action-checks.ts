@@ -1,11 +1,14 @@
 // Checks what the narrator says the user did, and what is gone because of it.
 import type { StatefulSet } from '../../../api/generated/apps-v1'
+import type { Job } from '../../../api/generated/batch-v1'
 import type { Namespace, Node, PersistentVolumeClaim, Pod } from '../../../api/generated/core-v1'
+import { hasCondition } from '../../../api/machinery/conditions'
 import { controllerOf, type KubeObject } from '../../../api/object'
 import type { actionKinds } from '../../../explain/statements/action-kinds'
 import type { HelmRevision } from '../../../lab/inspections/helm-release'
 import { jsonEqual } from '../../../std/json-equal'
 import { type ChecksOf, type Evidence, hasEnded, isAlive, isUsers, objectIn } from './evidence'
+import { isReversed } from './reversal-checks'
 import type { Named, Version } from './witness'
 
 const isDeletion = ({ after, step }: Version) => !after || /^(delete|evict)$/.test(step?.verb ?? '')
@@ -55,6 +58,14 @@ const storesRevision = (e: Evidence, { name, revision }: Pick<HelmRevision, 'nam
 
 const isTerminating = (e: Evidence, name: Named) => !!e.get(name)?.metadata.deletionTimestamp
 
+function isHook(
+  { hook, events }: { hook: Named; events: readonly string[] },
+  e: Evidence,
+): boolean {
+  const annotation = e.latest(hook)?.metadata.annotations?.['helm.sh/hook']?.toLowerCase()
+  return e.userWritesTo(hook).length > 0 && events.every((event) => annotation?.includes(event))
+}
+
 const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob']
 
 export const actionChecks: ChecksOf<typeof actionKinds> = {
@@ -71,6 +82,12 @@ export const actionChecks: ChecksOf<typeof actionKinds> = {
   helm: ({ release }, e) => storesRevision(e, release),
   helmWorks: ({ release }, e) => storesRevision(e, release),
   revision: (release, e) => storesRevision(e, release),
+  awaitsHook(statement, e) {
+    const job = e.get(statement.hook)
+    const isOver = ['Complete', 'Failed'].some((type) => hasCondition(job as Job, type))
+    return isHook(statement, e) && !!job && !isOver && !hasEnded(job as Pod)
+  },
+  isHook,
   nothingWritten: (_, e) =>
     workloadKinds.every((kind) => e.writesOf(kind).every(({ step }) => step?.actor !== 'user')),
   // An operator and an autoscaler write for the user.
@@ -109,6 +126,8 @@ export const actionChecks: ChecksOf<typeof actionKinds> = {
     ),
   refused: ({ line }, e) =>
     e.witness.cluster.actions.refusedWrites.some((one) => one.line === line),
+  reversed: isReversed,
+  alsoReversed: isReversed,
   restored: (_, e) => (e.witness.restoredAt ?? -1) >= e.from,
 
   deleted({ objects, micros }, e) {
@@ -133,14 +152,6 @@ export const actionChecks: ChecksOf<typeof actionKinds> = {
   },
   stillStopping: ({ pods }, e) =>
     pods.every((one) => isTerminating(e, one) && !hasEnded(e.get<Pod>(one)!)),
-  recreated({ object }, e) {
-    const created = e.writesTo(object).findLast(({ before }) => !before)
-    return (
-      !!created?.after &&
-      !!controllerOf(created.after) &&
-      e.writesTo(object).some(({ after }) => !after)
-    )
-  },
   claimsStay({ object }, e) {
     const templates = e.latest<StatefulSet>(object)?.spec.volumeClaimTemplates ?? []
     const isOwn = ({ metadata }: PersistentVolumeClaim) =>

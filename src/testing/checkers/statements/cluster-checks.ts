@@ -1,5 +1,6 @@
 // Checks what the narrator says about machines, drains and the control plane, and that nothing happened.
 import type { ConfigMap, Node, Pod } from '../../../api/generated/core-v1'
+import type { RoleBinding } from '../../../api/generated/rbac-v1'
 import { isReady } from '../../../api/machinery/conditions'
 import { controllerOf } from '../../../api/object'
 import { electionOf } from '../../../cluster/observe/programs'
@@ -7,6 +8,7 @@ import type { clusterKinds } from '../../../explain/statements/cluster-kinds'
 import { quorumOf } from '../../../lab/quorum'
 import { jsonEqual } from '../../../std/json-equal'
 import { statementDelayMax } from '../diagnosis-exemptions'
+import { roleNameOf } from './access-checks'
 import { checkCause } from './cause-checks'
 import { type ChecksOf, type Evidence, hasEnded, isAlive, isUsers, objectIn } from './evidence'
 
@@ -123,6 +125,13 @@ export const clusterChecks: ChecksOf<typeof clusterKinds> = {
   podsStay: keepsPods,
   onlyCordoned: keepsPods,
   drained: (about, e) => isCordoned(about, e) && movableOn(e, about.node).length === 0,
+  drainUndone: ({ node, pods }, e) =>
+    !isCordoned({ node }, e) &&
+    pods.every((one) =>
+      e
+        .writesTo<Pod>(one)
+        .some(({ before, step }) => step?.verb === 'evict' && before?.spec.nodeName === node),
+    ),
   notDrained: ({ node, count }, e) => movableOn(e, node).length === count,
 
   noPodChanged: ({ isOwnOnly, image }, e) =>
@@ -130,8 +139,12 @@ export const clusterChecks: ChecksOf<typeof clusterKinds> = {
     (!image ||
       (e.inputs.some(({ verb }) => verb === 'setImageTag') &&
         e.list<Pod>('Pod').some(({ spec }) => spec.containers.some((one) => one.image === image)))),
-  whyNoEffect: ({ object }, e) =>
-    e.userWritesTo(object).length > 0 && !ownTurns(e).some((one) => isUsers(objectIn(one))),
+  whyNoEffect({ object, sentences }, e) {
+    const binding = e.get<RoleBinding>(object)
+    const role = binding?.roleRef && roleNameOf(binding)
+    if (role && sentences[0]?.includes('gives no rights') === !!e.get(role)) return false
+    return e.userWritesTo(object).length > 0 && !ownTurns(e).some((one) => isUsers(objectIn(one)))
+  },
   oldConfiguration({ object }, e) {
     const isChanged = !jsonEqual(
       e.before.get<ConfigMap>(object)?.data,

@@ -130,6 +130,10 @@ export const requestChecks: ChecksOf<typeof requestKinds> = {
   },
   failedCount: ({ failed }, e) =>
     startsOf(e).some((from) => failedSince(e, from).length === failed),
+  lostVisits({ failed }, e) {
+    const { length } = failedSince(e)
+    return length > 0 && (failed ?? length) === length
+  },
   failing: (_, e) => recentFailures(e).length > 0,
   loadHung: ({ micros }, e) =>
     failedSince(e, e.at - hangMax).some((one) => one.isLoad && timeOf(one) === micros),

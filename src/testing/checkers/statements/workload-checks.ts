@@ -180,9 +180,10 @@ export const workloadChecks: ChecksOf<typeof workloadKinds> = {
     workloads.flatMap((one) => e.readyPodsOf(one)).length === count,
   succeeded: ({ workloads }, e) => workloads.every((one) => hasSucceeded(e, one)),
   needsNoPods: ({ workload }, e) => e.podsOf(workload).length === 0,
-  worksNow: ({ subjects }, e) =>
+  worksNow: ({ subjects, images }, e) =>
     subjects[0]
-      ? subjects.every((one) => works(e, one))
+      ? subjects.every((one) => works(e, one)) &&
+        images.every((image) => subjects.some((one) => usesImage(e, one, [image])))
       : e.readyPodsOf({ kind: 'Deployment', namespace: 'kube-system', name: 'coredns' }).length > 0,
   othersReady: ({ workloads }, e) => workloads.every((one) => e.readyPodsOf(one).length > 0),
   othersDone: ({ workloads }, e) => workloads.every((one) => hasSucceeded(e, one)),

@@ -31,7 +31,7 @@ const lectures: readonly (readonly [string, readonly (string | number)[], RegExp
   [
     'two kinds of replacement',
     ["kubectl delete pod --wait=false -l 'app in (web,files)'"],
-    /in files mounts the same claim/,
+    /of Deployment files mounts the same claim/,
   ],
   [
     'a lost bare pod',
@@ -116,6 +116,28 @@ const lectures: readonly (readonly [string, readonly (string | number)[], RegExp
       'kubectl delete pod db-0',
     ],
     /^(?!.*ResourceQuota).*Nothing replaces/,
+  ],
+  [
+    'a label that a StatefulSet restores',
+    ['kubectl label pod db-0 statefulset.kubernetes.io/pod-name=other --overwrite'],
+    /The StatefulSet controller undid your change to .* of Pod db-0\. Change StatefulSet db instead/,
+  ],
+  [
+    'a ReplicaSet with another image',
+    ['kubectl set image rs -l app=web main=nginx:1.28'],
+    /The Deployment controller replaced ReplicaSet web-\w+ with a new one\. Change Deployment web/,
+  ],
+  [
+    'a label that was put back during a healing',
+    [
+      `lab powerOff $(kubectl get pod -l app=web -o jsonpath='{.items[0].spec.nodeName}')`,
+      5,
+      'kubectl label pod -l app=web app=off --overwrite',
+      3,
+      'kubectl label pod -l app=off app=web --overwrite',
+      3,
+    ],
+    /^(?!.*no longer has|.*no longer have).*adopted/,
   ],
 ]
 
