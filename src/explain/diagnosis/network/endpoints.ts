@@ -237,6 +237,13 @@ export function isListening(
 const isGuessed = (machinery: Machinery, pod: Pod) =>
   pod.spec.containers.some(({ name }) => machinery.lastRun(pod, name)?.isGuessed)
 
+/** Whether the manifest leaves out `targetPort`, so that the API server has copied it from `port`. */
+function hasDefaultTargetPort({ metadata, spec }: Service): boolean {
+  const applied = metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration']
+  const isCopy = spec.ports?.every(({ port, targetPort }) => port === targetPort)
+  return isCopy === true && applied?.includes('"targetPort"') === false
+}
+
 /** `isStranger` if the pods of another workload do listen, so that the selector is too wide. */
 function deafVerdict(
   context: DiagnosisContext,
@@ -275,7 +282,8 @@ function deafVerdict(
     const source = context.podSource(pod, ['spec', 'containers'])
     return { ...stuck({ type: 'onlyLoopback', pod: name, port: targetPort }, source), ...origin }
   }
-  const field = isStranger ? ['spec', 'selector'] : [...at, same ? 'protocol' : 'targetPort']
+  const portField = same ? ['protocol'] : hasDefaultTargetPort(service) ? [] : ['targetPort']
+  const field = isStranger ? ['spec', 'selector'] : [...at, ...portField]
   const others = [
     ...new Set(open.map((one) => (same ? `${one.port}/${one.protocol}` : String(one.port)))),
   ]
