@@ -47,4 +47,20 @@ export const storageCauses = {
       `The finalizer kubernetes.io/pvc-protection keeps claim ${claim}, because ${users}. The claim is deleted when ${them} gone.${fate}`,
     ]
   },
+  /** A remark. */
+  unmountedVolume: row({
+    words: ({ workload, volume }: { workload: string; volume: string }) => [
+      'volume not mounted',
+      `No container of ${workload} mounts volume ${volume}, so none sees its files. Add it to volumeMounts.`,
+    ],
+    marksField: true,
+  }),
+  /** A remark. */
+  pagesElsewhere: row({
+    words: (pages: { server: string; root: string; volume: string; path: string }) => [
+      'pages not served',
+      `${pages.server} serves its own start page from ${pages.root}, because volume ${pages.volume} is mounted at ${pages.path}.`,
+    ],
+    marksField: true,
+  }),
 } as const satisfies Table

@@ -56,6 +56,12 @@ const store = (container: string, ...paths: string[]) => {
     `spec: {replicas: 0, ${spec}, volumeClaimTemplates: [${claims}]}`,
   )
 }
+const pages = (path?: string) =>
+  object('ConfigMap', 'NAME', 'data: {index.html: hello}') +
+  deployment(
+    `image: nginx, ${path ? `volumeMounts: [{name: v, mountPath: ${path}}]` : ''}`,
+    'volumes: [{name: v, configMap: {name: NAME}}]',
+  )
 const chat = app('CHAT_URL=http://ollama:11434')
 const server = 'image: acme/app, ports: [{containerPort: 8000}]'
 const isLocal = ': localhost is this pod'
@@ -189,6 +195,9 @@ const cases: readonly [name: string, manifest: string, ...notes: string[]][] = [
        containers: [{name: main, image: redis, command: ["true"], volumeMounts: [{name: d, mountPath: /out}]}]}`,
     ),
   ],
+  ['pages-right', pages('/usr/share/nginx/html')],
+  ['pages-elsewhere', pages('/var/www'), 'mountPath: /var/www: pages not served'],
+  ['pages-unmounted', pages(), '- name: main: volume not mounted'],
   ['eighteen', store('image: "postgres:18"', '/var/lib/postgresql')],
   ['bitnami', store('image: bitnami/postgresql', '/bitnami/postgresql')],
   ['bitnami-moved', store(`image: bitnami/mysql, ${env('MYSQL_DATA_DIR=/disk/data')}`, '/disk')],

@@ -19,6 +19,7 @@ import type { DiagnosisContext } from '../context'
 import { brokenCallVerdict } from '../network/calls'
 import { unlessApplying } from '../open-apply'
 import { dataRemark } from '../storage/mounts'
+import { unreadVolumeRemark } from '../storage/unread-volumes'
 import { remark } from '../verdict'
 import { standInWarnings } from './stand-in-warnings'
 import { workloadsOf } from './workload-list'
@@ -48,7 +49,7 @@ export function manifestWarnings(
         unsetHostWarning(context, pod),
         ...optionalHostWarnings(context, pod),
         ...standInWarnings(context, pod),
-        dataRemark(context, pod),
+        dataRemark(context, pod) ?? unreadVolumeRemark(context, pod),
       ]
     : []
   const warnings = found.filter((one) => one !== undefined)
