@@ -1,4 +1,5 @@
 // The kubectl of images such as `bitnami/kubectl`.
+import type { Status } from '../api/generated/meta-v1'
 import type { Server, ServerAddress } from '../cli/kubectl/environment'
 import { kubectlProgram } from '../cli/workstation/kubectl-program'
 import type { ApiRequest, ApiResponse } from '../client/request'
@@ -33,7 +34,7 @@ export function podKubectl(env: ProcessEnv, spec: ClusterSpec): Program {
  */
 function dialFromPod(
   { env, spec }: { readonly env: ProcessEnv; readonly spec: ClusterSpec },
-  { computer }: Process,
+  { computer, isFromExec }: Process,
   address: ServerAddress,
 ): Server {
   const [, host = '', port = '443'] = /^\w+:\/\/([^:/]*)(?::(\d+))?/.exec(address.url) ?? []
@@ -43,6 +44,11 @@ function dialFromPod(
     ...server,
     send<T>(request: ApiRequest) {
       const response = new Future<ApiResponse<T>>()
+      response.onDone(({ status, body }) => {
+        if (isFromExec || (status !== 401 && status !== 403)) return
+        const refusal = (body as Status).message
+        computer.network.noteFailedCall?.({ host, port: Number(port), status, refusal })
+      })
       computer.network.connect(host, Number(port), dialTimeout).onDone((result) => {
         if (result.ok) server.send<T>(request).onDone((received) => response.resolve(received))
         else {

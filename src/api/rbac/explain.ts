@@ -1,5 +1,6 @@
 // Explains why RBAC refused a request. Kubernetes has no counterpart: its message names only the
 // request, never the rules.
+import { editDistance } from '../../std/closest-word'
 import type { PolicyRule, Role, Subject } from '../generated/rbac-v1'
 import type { KubeObject } from '../object'
 import {
@@ -32,6 +33,8 @@ export interface RefusedRequest {
 export interface NearMiss {
   readonly type: 'missingRole' | 'otherScope' | 'otherSubject' | 'otherRule' | 'unboundRole'
   readonly object: KubeObject
+  /** The object's field that is likely wrong. */
+  readonly field: readonly (string | number)[]
   /** Continues a sentence that starts with the object's kind and name. */
   readonly text: string
 }
@@ -95,19 +98,20 @@ function missingRole(policy: Policy, binding: Binding): NearMiss[] {
   const where = isRole ? ` in the namespace ${namespaceOf(binding)}` : ''
   const hint = otherKind ? ` A ${otherKind} has that name, so check roleRef.kind.` : ''
   const text = `refers to the ${kind} ${name}, which doesn't exist${where}.${hint}`
-  return [{ type: 'missingRole', object: binding, text }]
+  return [{ type: 'missingRole', object: binding, field: ['roleRef'], text }]
 }
 
 function otherScope(binding: Binding, { access, isClusterScoped }: RefusedRequest): NearMiss {
   const only = `has the rule, but applies only in the namespace ${namespaceOf(binding)}.`
-  if (access.namespace !== '') return { type: 'otherScope', object: binding, text: only }
+  const miss = { type: 'otherScope', object: binding, field: ['metadata', 'namespace'] } as const
+  if (access.namespace !== '') return { ...miss, text: only }
   const what = !access.isResource
     ? 'A URL is in no namespace, so it'
     : isClusterScoped
       ? `The resource ${access.resource} is cluster-scoped, so it`
       : 'A request at the cluster scope'
   const text = `${only} ${what} needs a ClusterRoleBinding.`
-  return { type: 'otherScope', object: binding, text }
+  return { ...miss, text }
 }
 
 /** Finds a subject that was probably meant to be the user, such as the wrong kind or namespace. */
@@ -122,20 +126,25 @@ function similarSubject(binding: Binding, { user, groups }: User): NearMiss[] {
       ? `${subject.name} in the namespace ${subjectNamespace({ binding, subject })}`
       : subject.name
   const text = `has the rule, but is for the ${subject.kind} ${named}. That is another subject.`
-  return [{ type: 'otherSubject', object: binding, text }]
+  const field = ['subjects', binding.subjects?.indexOf(subject) ?? 0]
+  return [{ type: 'otherSubject', object: binding, field, text }]
 }
 
 /** Finds the rules of the user's roles that differ from the request in exactly one field. */
 function similarRules(roles: ReadonlySet<Role | undefined>, access: AccessAttributes): NearMiss[] {
   if (!access.isResource) return []
-  const rules = [...roles].flatMap((role) => role?.rules?.map((rule) => ({ role, rule })) ?? [])
-  const found = mismatches.flatMap(({ field, explain }) =>
-    rules.flatMap(({ role, rule }) => {
+  const rules = [...roles].flatMap(
+    (role) => role?.rules?.map((rule, index) => ({ role, rule, index })) ?? [],
+  )
+  const found = mismatches.flatMap(({ key, field, explain }) =>
+    rules.flatMap(({ role, rule, index }) => {
       const isOnlyMismatch = fields.every(
         (matches) => matches(rule, access) === (matches !== field),
       )
       const text = isOnlyMismatch ? explain(rule, access) : undefined
-      return text ? ({ type: 'otherRule', object: role, text } as const) : []
+      return text
+        ? ({ type: 'otherRule', object: role, field: ['rules', index, key], text } as const)
+        : []
     }),
   )
   return found.filter(({ object }, i) => found.findIndex((other) => other.object === object) === i)
@@ -145,18 +154,21 @@ const fields = [matchesGroup, matchesResource, matchesName, matchesVerb]
 
 /** The fields of a rule, each with the description of a mismatch. Undefined if it isn't close. */
 const mismatches: readonly {
+  readonly key: keyof PolicyRule
   readonly field: typeof matchesGroup
   explain(rule: PolicyRule, access: AccessAttributes): string | undefined
 }[] = [
   {
+    key: 'apiGroups',
     field: matchesGroup,
     explain: ({ apiGroups = [], resources }, access) =>
       resources?.includes(combinedResource(access))
         ? `lists ${access.resource} under the API group ${list(apiGroups.map(quote))}, not ${quote(access.group)}.`
         : undefined,
   },
-  { field: matchesResource, explain: describeOtherResource },
+  { key: 'resources', field: matchesResource, explain: describeOtherResource },
   {
+    key: 'resourceNames',
     field: matchesName,
     explain: ({ resourceNames = [] }, { name, verb }) =>
       name === ''
@@ -164,6 +176,7 @@ const mismatches: readonly {
         : `is limited to ${list(resourceNames)} by resourceNames, which leaves out ${name}.`,
   },
   {
+    key: 'verbs',
     field: matchesVerb,
     explain: ({ verbs }, access) =>
       `allows ${list(verbs)} on ${combinedResource(access)}, but not ${access.verb}.`,
@@ -177,6 +190,8 @@ function describeOtherResource(rule: PolicyRule, access: AccessAttributes): stri
     ['', 's', 'es'].some((suffix) => resource.toLowerCase() + suffix === wanted),
   )
   if (misspelled) return `lists ${misspelled}. Rules need the lowercase plural, ${wanted}.`
+  const similar = resources.find((resource) => editDistance(resource, wanted) === 1)
+  if (similar) return `lists ${similar}, but not ${wanted}.`
   const related = resources.find((resource) => resource.split('/')[0] === access.resource)
   return related && `lists ${related}, but not ${wanted}. A subresource needs its own entry.`
 }
@@ -195,6 +210,7 @@ function unboundRoles(
     .map((object) => ({
       type: 'unboundRole',
       object,
+      field: [],
       text: 'has the rule, but no RoleBinding refers to it.',
     }))
 }

@@ -142,6 +142,7 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
           lastOutput: found.lastOutput,
           badScript: found.badScript,
           skippedWork: found.skippedWork,
+          failedCalls: found.failedCalls,
           isGuessed: found.source === 'guessed',
         }
       )
@@ -150,7 +151,7 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
       containerLogTail(machineOf(pod), { podUid: pod.metadata.uid ?? '', name, state }),
     hiddenFiles: (pod, container, name) =>
       hiddenFiles(machineOf(pod), { podUid: pod.metadata.uid, container, name }),
-    serverCalls: (pod, container) => sandboxOf(pod)?.callLogs.get(container)?.all ?? [],
+    failedCalls: (pod, container) => sandboxOf(pod)?.callLogs.get(container)?.all ?? [],
     failsLiveness: (pod, container) =>
       !!summaryOf(pod, container)?.probes.some((one) => one.type === 'liveness' && !one.passing),
     isStopping: (pod) => runningIn(pod).some((one) => one.isTerminating),

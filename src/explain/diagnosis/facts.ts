@@ -5,7 +5,7 @@ import type { Pod } from '../../api/generated/core-v1'
 import type { EndpointSlice } from '../../api/generated/discovery-v1'
 import type { RequestQueue } from '../../api/kubelet-stats'
 import type { KubeObject } from '../../api/object'
-import type { ServerCall } from '../../lab/calls/call'
+import type { FailedCall } from '../../lab/calls/call'
 import type { ProcessFault, UnitBlock } from '../../lab/diagnosis/process-faults'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import type { LabState } from '../../lab/state'
@@ -61,6 +61,8 @@ export interface RunFacts {
   readonly badScript?: { readonly path: string; readonly interpreter: string } | undefined
   /** Undefined unless it has exited, and some of its work counted as a success without running. */
   readonly skippedWork?: string | undefined
+  /** Undefined unless it has exited, and some of its calls had failed. */
+  readonly failedCalls?: readonly FailedCall[] | undefined
   /** Whether the image's program isn't known, so that its ports are guessed. */
   readonly isGuessed: boolean
 }
@@ -147,8 +149,8 @@ export interface Machinery {
   logTail(pod: Pod, container: string, state: 'running' | 'exited'): string | undefined
   /** The hidden files at or below a path, or with a program's name. Undefined if the image isn't known. */
   hiddenFiles(pod: Pod, container: string, name: string): readonly HiddenFile[] | undefined
-  /** The latest call to each address, from the container's latest run that made any. */
-  serverCalls(pod: Pod, container: string): readonly ServerCall[]
+  /** The calls that have failed or are under way, from the container's latest run that made any. */
+  failedCalls(pod: Pod, container: string): readonly FailedCall[]
   /** Whether the latest liveness probe of a container's current run has failed. */
   failsLiveness(pod: Pod, container: string): boolean
   /** Whether one of a pod's containers runs on after its stop signal. */

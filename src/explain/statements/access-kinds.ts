@@ -44,7 +44,7 @@ export const accessKinds = {
   ]),
   nearMiss: kind(
     'warning',
-    ({ object, text }: Denied & Omit<NearMiss, 'object'> & { object: Subject }) =>
+    ({ object, text }: Denied & Omit<NearMiss, 'object' | 'field'> & { object: Subject }) =>
       `${title(object)} ${text}`,
   ),
   roleLacksRule: kind(

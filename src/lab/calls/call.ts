@@ -82,18 +82,27 @@ export interface Call {
   readonly source: CallSource
 }
 
-/** A call that a simulated server really made, for a request or a probe. */
-export interface ServerCall {
-  /** A name, or the address that the program resolved earlier. */
+/** A call that a container's program really made, and that has failed or is under way. */
+export interface FailedCall {
+  /** The name that the program began with, or else an address. */
   readonly host: string
-  readonly port: number
+  /** Undefined for a lookup. */
+  readonly port: number | undefined
   /** When it was sent, in virtual microseconds. */
   readonly at: number
-  readonly isDatabase: boolean
   /** Undefined while the call is under way. */
-  readonly hasSucceeded?: boolean
+  readonly endedAt?: number
+  /** Whether a server made it for a request or a probe. Otherwise a script or a client did. */
+  readonly isForRequest: boolean
+  readonly isDatabase?: boolean
+  /** Whether the client tried a Unix socket, for which `host` is `localhost`. */
+  readonly isSocket?: boolean
   /** The network's error, such as `name` or `refused`. Undefined if it had none. */
   readonly error?: string
-  /** The database's message. Undefined unless it refused the login. */
-  readonly refusal?: string
+  /** Undefined unless an HTTP server responded with an error. */
+  readonly status?: number
+  /** The path that got `status`. Undefined for kubectl. */
+  readonly path?: string | undefined
+  /** The message with which a database refused the login, or the API server the request. */
+  readonly refusal?: string | undefined
 }

@@ -2,6 +2,10 @@
 
 import { row, type Table } from './cause-row'
 
+/** Turns a sentence into a clause. One that begins with a kind or a name keeps its capital. */
+const because = (reason: string): string =>
+  `because ${reason.replace(/^(It|The|No|Nothing) /, (word) => word.toLowerCase())}`
+
 export const callCauses = {
   notOperated: ({ name }: { name: string }) => [
     `needs ${name}`,
@@ -56,6 +60,22 @@ export const callCauses = {
     words: ({ container, host }: { container: string; host: string }) => [
       'no database',
       `Container ${container} needs a database. It calls its default, ${host}, and no Service has that name.`,
+    ],
+    isMendable: true,
+  }),
+  /** A remark, except for an init container that waits for the call. `reason` has sentences. */
+  callFails: row({
+    words: ({ caller, target, reason }: { caller: string; target: string; reason: string }) => [
+      'call fails',
+      `A call from ${caller} to ${target} has failed, ${because(reason)}`,
+    ],
+    warns: 'whenNew',
+    isMendable: true,
+  }),
+  endsAfterCall: row({
+    words: (end: { container: string; exitCode: number; target: string; reason: string }) => [
+      'call fails',
+      `Container ${end.container} ended with exit code ${end.exitCode} after its call to ${end.target} failed, ${because(end.reason)}`,
     ],
     isMendable: true,
   }),

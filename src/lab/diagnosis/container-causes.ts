@@ -124,10 +124,14 @@ export const containerCauses = {
     ],
     isMendable: true,
   }),
-  crashes: (crash: In & Logged & { exitCode: number; isRepeated: boolean }, when: string) => [
+  /** `isFinal` if the kubelet doesn't restart the container. */
+  crashes: (
+    crash: In & Logged & { exitCode: number; isRepeated: boolean; isFinal?: boolean },
+    when: string,
+  ) => [
     'crashing',
     crash.isRepeated
-      ? `Container ${crash.container} keeps ending with exit code ${crash.exitCode}.${logText(crash.logLine) || ' Its log may show why.'}`
+      ? `Container ${crash.container} ${crash.isFinal ? 'ended' : 'keeps ending'} with exit code ${crash.exitCode}.${logText(crash.logLine) || ' Its log may show why.'}`
       : `Container ${crash.container} ended with exit code ${crash.exitCode}, and gets another try${when}.`,
   ],
   commandEnds: row({

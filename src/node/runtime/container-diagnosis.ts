@@ -12,6 +12,7 @@ export interface ContainerDiagnosis {
   readonly lastOutput: string | undefined
   readonly badScript?: ContainerStatus['badScript']
   readonly skippedWork?: string
+  readonly failedCalls?: ContainerStatus['failedCalls']
 }
 
 const signalCodeBase = 128
@@ -22,13 +23,14 @@ export function diagnose(
   shim: Shim,
   images: ImageStore,
 ): ContainerDiagnosis {
-  const { id, exitCode, finishedAt, badScript, skippedWork } = status
+  const { id, exitCode, finishedAt, badScript, skippedWork, failedCalls } = status
   const source = sourceOf(status, shim, images)
   const hasFailed = !source && exitCode !== 0 && (exitCode < signalCodeBase || exitCode === 255)
   return {
     source,
     ...(badScript && { badScript }),
     ...(skippedWork && { skippedWork }),
+    ...(failedCalls && { failedCalls }),
     lastOutput: hasFailed ? shim.logs.tail(id, finishedAt - outputPeriod) : undefined,
   }
 }

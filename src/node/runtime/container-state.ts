@@ -1,4 +1,5 @@
 // The state of a container: whether its programs are in memory, their source, and their exit.
+import type { FailedCall } from '../../lab/calls/call'
 import type { BadScript } from '../../userland/shell/process'
 import type { ContainerComputer } from './container-computer'
 import type { OomScope } from './cri'
@@ -40,4 +41,5 @@ export interface ContainerExit {
   readonly message?: string | undefined
   readonly badScript?: BadScript | undefined
   readonly skippedWork?: string | undefined
+  readonly failedCalls?: readonly FailedCall[] | undefined
 }

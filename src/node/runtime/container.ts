@@ -489,6 +489,7 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
       new ContainerProcessOptions(this.#processContext(owner), value, streams),
     )
     if (!process) return { ok: false, why: `fork/exec: ${forkError}` }
+    process.isFromExec = true
     streams.setForeground(process.pid)
     return { ok: true, process, streams }
   }
@@ -594,6 +595,7 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
     this.cpu.end()
     this.#options.sockets.close(({ owner }) => owner === this)
     const { badScript, skippedWork } = this.#loadedComputer ?? {}
-    this.exited.resolve({ ...exit, badScript, skippedWork })
+    const failedCalls = this.#options.callLogs?.get(this.config.name)?.all
+    this.exited.resolve({ ...exit, badScript, skippedWork, failedCalls })
   }
 }

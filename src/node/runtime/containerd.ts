@@ -552,7 +552,7 @@ export class Containerd implements Process, Cri {
   }
 
   #onExit(id: string, running: RunningContainer, exit: ContainerExit): void {
-    const { code: exitCode, reason, message, badScript, skippedWork } = exit
+    const { code: exitCode, reason, message, badScript, skippedWork, failedCalls } = exit
     const { terminationLog } = running
     const status = this.#records.container(id)
     if (!status) return
@@ -567,6 +567,7 @@ export class Containerd implements Process, Cri {
       ...(message ? { message } : {}),
       ...(badScript && { badScript }),
       ...(skippedWork && { skippedWork }),
+      ...(failedCalls?.[0] && { failedCalls }),
       ...(terminationLog ? { terminationLog } : {}),
     }
     this.#records.putContainer(exited)

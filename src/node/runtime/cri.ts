@@ -1,7 +1,7 @@
 import type { NodeStats } from '../../api/kubelet-stats'
 import type { Login } from '../../api/machinery/private-image'
 import type { Jwt } from '../../api/pki/jwt'
-import type { CallScope } from '../../lab/calls/call'
+import type { CallScope, FailedCall } from '../../lab/calls/call'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
 import type { Bytes } from '../../std/bytes'
@@ -236,6 +236,8 @@ export interface ContainerStatus {
   readonly badScript?: BadScript
   /** The exited container's first `Gap.skippedWork`. Only the diagnosis reads it. */
   readonly skippedWork?: string
+  /** The exited container's calls that had failed. Only the diagnosis reads them. */
+  readonly failedCalls?: readonly FailedCall[]
 }
 
 export interface PodRuntimeStatus {

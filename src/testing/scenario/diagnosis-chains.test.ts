@@ -40,22 +40,22 @@ describe('on minikube', () => {
   })
 
   it.each([
-    ['nginx', '/usr/share/nginx/html', '/', 'index.html', 'volumeMounts[0].mountPath'],
-    ['nginx', '/usr/share/nginx/html/', '/a/b.html', 'a/b.html', 'volumeMounts[0].mountPath'],
-    ['nginx', '/usr/share/nginx/html', '/healthz', 'healthz', 'readinessProbe.httpGet.path'],
+    ['nginx', '/usr/share/nginx/html', '/', 'index.html', 'volumes[0]'],
+    ['nginx', '/usr/share/nginx/html/', '/a/b.html', 'a/b.html', 'volumes[0]'],
     [
-      'httpd',
-      '/usr/local/apache2/htdocs',
-      '/index.html',
-      'index.html',
-      'volumeMounts[0].mountPath',
+      'nginx',
+      '/usr/share/nginx/html',
+      '/healthz',
+      'healthz',
+      'containers[0].readinessProbe.httpGet.path',
     ],
+    ['httpd', '/usr/local/apache2/htdocs', '/index.html', 'index.html', 'volumes[0]'],
   ])("finds that %s's volume at %s lacks the page %s", (image, mountPath, path, file, field) => {
     const mount = `volumeMounts: [{ name: site, mountPath: ${mountPath} }]`
     const probe = `readinessProbe: { httpGet: { path: ${path}, port: 80 } }`
     apply(pod('web', `image: ${image}, ${mount}, ${probe}`, 'volumes: [{ name: site }]'))
     run('sleep 40')
-    expect(line('pod/web')).toContain(`has no ${file}. [pod/web spec.containers[0].${field}]`)
+    expect(line('pod/web')).toContain(`has no ${file}. [pod/web spec.${field}]`)
     run('kubectl delete pod web')
   })
 

@@ -142,16 +142,18 @@ it("quotes a Job's log, counts crashing pods, and names a stand-in", () => {
 })
 
 it.each([
-  ['Ingress', 'web'],
-  ['Egress', 'sound'],
-])('remarks on a request that an %s policy has dropped', (type, app) => {
+  ['Ingress', 'web', 'web'],
+  ['Egress', 'sound', 'DNS'],
+])('remarks on a request that an %s policy has dropped', (type, app, target) => {
   c.apply(`
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: { name: door }
 spec: { podSelector: { matchLabels: { app: ${app} } }, policyTypes: [${type}] }`)
   run('sleep 5; kubectl exec deploy/sound -- curl -m 3 web || true')
-  expect(line(`deployment/${app}`)).toMatch(/ok .*door has dropped a request from sound to web/)
+  expect(line(`deployment/${app}`)).toMatch(
+    RegExp(`ok .*dropped a request from sound to ${target}`),
+  )
   run('kubectl delete netpol door')
   expect(line(`deployment/${app}`)).toMatch(/ok\n/)
 })

@@ -2,6 +2,7 @@
 // listening ports.
 
 import type { Certificate } from '../../api/pki/certificate'
+import type { FailedCall } from '../../lab/calls/call'
 import type { HopSink } from '../../lab/traffic/hops'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
@@ -229,13 +230,7 @@ export interface ResolveOptions extends DialOptions {
   readonly trace?: HopSink | undefined
 }
 
-export interface FailedCall {
-  readonly host: string
-  readonly port: number
-  readonly error?: NetworkError
-  /** The database's message. Undefined unless it refused the login. */
-  readonly refusal?: string
-}
+export type UnseenFailure = Omit<FailedCall, 'at' | 'isForRequest'>
 
 export interface Socket {
   readonly protocol: Transport
@@ -288,8 +283,8 @@ export interface Network {
     protocolMessage: ProtocolMessage,
     timeout: Micros,
   ): Future<NetworkResult<string>>
-  /** Records for the diagnosis that a database call has failed in a way that the network can't see. */
-  noteFailedCall?(call: FailedCall): void
+  /** Records for the diagnosis that a call has failed in a way that the network can't see. */
+  noteFailedCall?(call: UnseenFailure): void
   /** Returns a new connection for a process to keep. Its first request connects it. */
   openConnection(pid: number): Connection
   /** Closes the kept connections of a server's clients, and resolves when it owes no response. */

@@ -67,6 +67,8 @@ export class ProcessTable {
   #forkBlocks: Map<number, Micros> | undefined
   /** The process that is running at this moment, which `/proc/self` points to. */
   current: RunningProcess | undefined
+  /** The process whose task is executing. Unlike `current`, it is undefined between two steps. */
+  stepping: RunningProcess | undefined
 
   /**
    * `spawn` starts a new process's task as part of its container or system service, so that
@@ -132,6 +134,7 @@ export class ProcessTable {
     }
     const process = new RunningProcess(this.#computer, this.pidNamespace.next(), start)
     process.namespaces = this.find(process.parent)?.namespaces
+    process.isFromExec = this.find(process.parent)?.isFromExec ?? false
     process.parent ||= this.pidNamespace.outerParent
     this.#processes.set(process.pid, process)
     if (process.pid === 1) this.pidNamespace.owner = this.#computer

@@ -194,6 +194,8 @@ export type Style = 'busybox' | 'gnu'
 /** The interface that a program has to its own process. */
 export interface Process {
   readonly pid: number
+  /** Whether `kubectl exec`, a probe or a hook has started the process or one of its ancestors. */
+  readonly isFromExec?: boolean
   /** The process's argv, starting with the program's name. */
   readonly args: readonly string[]
   /** The environment variables. A child process gets a copy. */

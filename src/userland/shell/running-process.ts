@@ -57,6 +57,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
   terminatedBy: Signal | undefined
   /** Whether the process has called `compute`, whose duration a replay can't reproduce. */
   hasComputed = false
+  isFromExec = false
   #image: ProcessImage
   #variables: Map<string, string> | undefined
   #files: UserFiles | undefined
@@ -201,11 +202,16 @@ export class RunningProcess implements Process, Waiter<unknown> {
    * Runs the program up to its next wait. An exception in it ends the process, not the simulation.
    */
   #step(task: Task<number>, sent: unknown): IteratorResult<Future<unknown>, number> | undefined {
+    const { processes } = this.computer
+    const outer = processes.stepping
+    processes.stepping = this
     try {
       return task.next(sent)
     } catch (error) {
       this.#crash(error)
       return undefined
+    } finally {
+      processes.stepping = outer
     }
   }
 

@@ -12,6 +12,7 @@ import { podSpecReferences } from '../../references/pod-spec-references'
 import { missingObject, targetOf } from '../broken-references'
 import { type DiagnosisContext, timeTolerance } from '../context'
 import { dependenciesReadyAt, dependencyVerdict } from '../network/calls'
+import { endingCallVerdict } from '../network/own-calls'
 import { hookVerdict, startErrorVerdict } from '../pods/starting-pods'
 import { deniedVolume } from '../storage/mounts'
 import { fieldSource, stuck, waiting } from '../verdict'
@@ -139,6 +140,9 @@ function endingOf(
   const dependency =
     isCertain || (!probe && exitCode === 0) ? undefined : dependencyVerdict(context, container)
   if (dependency) return { verdict: dependency, countMin: 1 }
+  const isUnexplained = !probe && !own && (!known || known.fields.includes('serviceAccountName'))
+  const call = isUnexplained && exitCode !== 0 && endingCallVerdict(context, container, run)
+  if (call) return { verdict: call, countMin: known ? 1 : crashesMin }
   const changedAt = Math.max(
     configuredAt(context, container),
     isCertain ? startedAt - seconds(60) : dependenciesReadyAt(context, container),
@@ -292,6 +296,7 @@ function plainEnding(
     container: spec.name,
     exitCode,
     isRepeated: true,
+    ...(pod.spec.restartPolicy === 'Never' && { isFinal: true }),
     logLine: (error ? shortenLine(error) : lastErrorIn(output)) ?? lastWordsOf(context, container),
   }
   const [, file] = /(\/\S+?):\d+\b/.exec(lastLine) ?? []

@@ -1,11 +1,15 @@
 // Files that a program looks for in a volume which doesn't have them.
 
-import type { Probe } from '../../../api/generated/core-v1'
+import type { Pod, Probe } from '../../../api/generated/core-v1'
 import { isWithin } from '../../../lab/calls/data-directory'
 import { mountedFilesOf } from '../../../lab/calls/settings'
+import { isStandIn } from '../../../lab/calls/stand-in-images'
+import type { Source } from '../../../lab/diagnosis/diagnosis'
 import { names } from '../../../lab/diagnosis/wording'
+import { editDistance } from '../../../std/closest-word'
 import type { DiagnosisContext } from '../context'
-import type { PodContainer } from './containers'
+import { nameOf } from '../verdict'
+import { type PodContainer, podContainers } from './containers'
 import type { CrashReason } from './crash-reasons'
 import { lastErrorIn, recentLog } from './log-lines'
 import { callerOf } from './variables'
@@ -20,6 +24,9 @@ export const documentRoots = [
 /** nginx's line for a missing file or index, with the file and the request's path. */
 const nginxError =
   /(?:open\(\) |directory index of |\d )"(\/[^"]*)" (?:failed \(2:|is forbidden|is not found).*request: "GET (\S+)/g
+
+/** Matches the path of a directory or of a file with an extension. */
+const pagePath = /(\/|\.\w+)$/
 
 /** Returns the deepest mount of a directory that has a path. Undefined if the path is the image's own. */
 export function mountAt({ spec }: PodContainer, path: string) {
@@ -61,10 +68,14 @@ export function missingKeyReason(
 }
 
 export interface MissingPage {
-  /** Continues a sentence about the probe's status. */
+  /** A clause that says what the volume lacks. */
   readonly reason: string
-  /** The mount's index. Undefined if the probe asks for no page, so that its path is the likelier mistake. */
-  readonly mount: number | undefined
+  /** Undefined if the request's path is the likelier mistake. */
+  readonly source: Source | undefined
+  /** True if a stand-in's real program may write the page. */
+  readonly isGuess?: true
+  /** True if a ConfigMap's keys show that the page is missing. */
+  readonly isListed?: boolean
 }
 
 /** Undefined unless a web server looks for a probe's page in a volume, and doesn't find it. */
@@ -74,16 +85,67 @@ export function missingPage(
   { probe, status }: { readonly probe: Probe; readonly status: string },
 ): MissingPage | undefined {
   const path = probe.httpGet?.path ?? '/'
-  const isPage = /(\/|\.\w+)$/.test(path)
   const log = recentLog(context, container)
   const logged = [...log.matchAll(nginxError)].findLast((one) => one[2] === path)?.[1]
-  const usual = status === '404' && isPage ? documentRoots.map((root) => root + path) : []
+  const usual =
+    status === '404' && pagePath.test(path) ? documentRoots.map((root) => root + path) : []
   const file = logged ?? usual.find((one) => mountAt(container, one))
-  const mount = file && mountAt(container, file)
+  return file === undefined ? undefined : pageIn(context, container, file)
+}
+
+/** Like `missingPage`, for the status that a client got. It reads no log, so it needs the usual root. */
+export function missingServedPage(
+  context: DiagnosisContext,
+  pod: Pod,
+  { path, status }: { readonly path: string; readonly status: number | undefined },
+): MissingPage | undefined {
+  if (status !== 404 && (status !== 403 || !path.endsWith('/'))) return undefined
+  for (const container of podContainers(pod).filter(({ isInit }) => !isInit)) {
+    const file = documentRoots.map((root) => root + path).find((one) => mountAt(container, one))
+    const page = file && pageIn(context, container, file)
+    if (page && (page.isGuess || page.isListed)) return page
+  }
+  return undefined
+}
+
+/** Undefined unless a file belongs in a volume, and may be missing there. */
+function pageIn(
+  context: DiagnosisContext,
+  container: PodContainer,
+  file: string,
+): MissingPage | undefined {
+  const { pod, spec, path } = container
+  const mount = mountAt(container, file)
   if (!mount) return undefined
   const page = file.slice(mount.at.length + 1).replace(/(^|\/)$/, '$1index.html')
-  return {
-    reason: `, because volume ${mount.name} at ${mount.at} has no ${page}`,
-    mount: isPage ? mount.index : undefined,
+  const reason = `volume ${mount.name} at ${mount.at} has no ${page}`
+  const index = pod.spec.volumes?.findIndex(({ name }) => name === mount.name) ?? -1
+  const { configMap, emptyDir, secret, projected } = pod.spec.volumes?.[index] ?? {}
+  const writers = podContainers(pod).filter(
+    (one) =>
+      one.spec !== spec &&
+      one.spec.volumeMounts?.some(({ name, readOnly }) => name === mount.name && !readOnly),
+  )
+  const standIn = !(configMap ?? secret ?? projected) && writers.find((one) => isStandIn(one.spec))
+  if (standIn) {
+    const note = `Container ${standIn.spec.name} shares that volume, but its program is a stand-in, which writes nothing`
+    const source = context.podSource(pod, [...standIn.path, 'image'])
+    return { reason: `${reason}. ${note}`, source, isGuess: true }
   }
+  const map = context.objects.get('ConfigMap', `${pod.metadata.namespace}/${configMap?.name}`)
+  const files = mountedFilesOf(callerOf(context.objects, container)).flatMap((one) =>
+    one.index === mount.index ? one.file : [],
+  )
+  const isListed = !!map && !files.includes(page)
+  // A request that nearly names a file has the typo, unless it asks for a directory's index.
+  const isTypo = !file.endsWith('/') && files.some((one) => editDistance(one, page) === 1)
+  if (!pagePath.test(file) || isTypo) return { reason, source: undefined, isListed }
+  if (isListed && !configMap?.items)
+    return { reason, source: { type: 'object', object: nameOf(map), field: ['data'] }, isListed }
+  const isUnfilled = emptyDir && writers.length === 0
+  const field =
+    isListed || isUnfilled
+      ? ['spec', 'volumes', index]
+      : [...path, 'volumeMounts', mount.index, 'mountPath']
+  return { reason, source: context.podSource(pod, field), isListed }
 }

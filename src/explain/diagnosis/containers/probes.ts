@@ -72,12 +72,11 @@ export function probeFailure(
     const mode = status === '403' && volumeMistake(context, container, denial)
     if (mode) return blame(mode, detail)
     const page = /^40[34]$/.test(status) && missingPage(context, container, { probe, status })
-    if (page && page.mount !== undefined) {
-      const { verdict } = found(true, detail + page.reason)
-      const source = context.podSource(pod, [...path, 'volumeMounts', page.mount, 'mountPath'])
-      return { isCertain: true, verdict: { ...verdict, source } }
+    if (page) {
+      const { verdict } = found(true, `${detail}, because ${page.reason}`, action, 'path')
+      const { source = verdict.source, isGuess } = page
+      return { isCertain: true, verdict: { ...verdict, source, ...(isGuess && { isGuess }) } }
     }
-    if (page) return found(true, detail + page.reason, action, 'path')
     return status.startsWith('4') ? found(true, detail, action, 'path') : found(false, detail)
   }
   const port = portOf(container, probe)

@@ -21,6 +21,7 @@ import type { DiagnosisContext } from '../context'
 import type { ObjectStore } from '../object-store'
 import { inherit, stuck, worst } from '../verdict'
 import { serverCallVerdict } from './failed-calls'
+import { runningCallVerdict } from './own-calls'
 import { readySince } from './ready-since'
 
 /**
@@ -174,7 +175,7 @@ export function dependencyVerdict(
     (call) => serviceOf(context, call) ?? [],
   )
   const dns = services.length > 0 ? dnsService(context) : undefined
-  return worst(
+  const found = worst(
     [
       serverCallVerdict(context, container),
       brokenCallVerdict(context, container),
@@ -183,6 +184,13 @@ export function dependencyVerdict(
       shortLookupVerdict(context, container),
     ].map((verdict) => !verdict?.isPartial && verdict),
   )
+  // An init container that waits in a loop holds up its pod for as long as its call fails.
+  const isWaiting =
+    container.isInit &&
+    container.status?.state?.running &&
+    /\b(until|while)\b/.test(commandLineOf(container.spec))
+  const own = isWaiting && !found ? runningCallVerdict(context, container) : undefined
+  return own ? { ...own, state: 'stuck' } : found
 }
 
 /** Returns since when all Services that a container calls have had their present pods, or -Infinity. */

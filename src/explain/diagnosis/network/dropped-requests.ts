@@ -1,21 +1,11 @@
 // The NetworkPolicies that have dropped a request in the last minute, which may be what they are for.
 
-import type { Pod } from '../../../api/generated/core-v1'
-import type { NetworkPolicy } from '../../../api/generated/networking-v1'
+import type { Pod, Service } from '../../../api/generated/core-v1'
 import { type KubeObject, splitKey } from '../../../api/object'
 import type { Verdict } from '../../../lab/diagnosis/diagnosis'
 import type { DiagnosisContext } from '../context'
-import type { PolicyBlock } from '../facts'
 import { fieldSource, remark } from '../verdict'
-
-/** Beside a policy that denies everything, the one with rules was meant to allow the call. */
-export function blockingPolicy(
-  { objects }: DiagnosisContext,
-  { direction, policies }: PolicyBlock,
-): NetworkPolicy | undefined {
-  const found = policies.flatMap((key) => objects.get<NetworkPolicy>('NetworkPolicy', key) ?? [])
-  return found.find(({ spec }) => spec?.[direction]?.length) ?? found[0]
-}
+import { blockingPolicy, callBlocker, lookupBlocker } from './policy-blocks'
 
 /** Returns a remark for each workload that a policy isolates, or for the other end if that pod is gone. */
 export function dropRemarks(context: DiagnosisContext): ReadonlyMap<KubeObject, Verdict> {
@@ -34,9 +24,23 @@ export function dropRemarks(context: DiagnosisContext): ReadonlyMap<KubeObject, 
     const [from, to] = pods.map((pod) => pod && context.workloadOf(pod))
     const subject = direction === 'ingress' ? (to ?? from) : (from ?? to)
     const caller = from?.metadata.name ?? splitKey(callerKey).name
-    const target = route.service ? splitKey(route.service).name : to?.metadata.name
+    const [sender] = pods
+    const service = objects.get<Service>('Service', route.service ?? '')
+    // A request whose lookup was dropped has reached no pod.
+    const blocker =
+      (sender && !route.pod ? lookupBlocker(context, sender) : undefined) ??
+      (sender && service?.spec.ports?.length === 1
+        ? callBlocker(context, sender, { service })
+        : undefined)
+    const { target, source } =
+      blocker?.policy === policy
+        ? blocker
+        : {
+            target: route.service ? splitKey(route.service).name : to?.metadata.name,
+            source: fieldSource(policy, ['spec', direction]),
+          }
     const cause = { type: 'policyDropped', policy: policy.metadata.name, caller, target } as const
-    if (subject) remarks.set(subject, remark(cause, fieldSource(policy, ['spec', direction])))
+    if (subject) remarks.set(subject, remark(cause, source))
   }
   return remarks
 }

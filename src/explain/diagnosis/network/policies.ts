@@ -12,12 +12,11 @@ import { referencesOf } from '../../references/references'
 import { isRequired } from '../broken-references'
 import { podContainers } from '../containers/containers'
 import type { DiagnosisContext } from '../context'
-import type { PolicyBlock } from '../facts'
-import { fieldSource, stuck } from '../verdict'
+import { stuck } from '../verdict'
 import { workloadsOf } from '../workloads/workload-list'
-import { dnsService, requiredCalls, serviceOf } from './calls'
-import { blockingPolicy } from './dropped-requests'
-import { type Backend, backendsOf } from './endpoints'
+import { requiredCalls, serviceOf } from './calls'
+import type { Backend } from './endpoints'
+import { callBlocker, lookupBlocker } from './policy-blocks'
 
 interface Caller {
   readonly pod: Pod
@@ -72,38 +71,20 @@ export function policyVerdict(
 ): Verdict | undefined {
   const { machinery, objects } = context
   if (!machinery || !backend.pod || objects.list('NetworkPolicy').length === 0) return undefined
-  const dns = dnsService(context) as Service | undefined
-  const [resolver] = dns
-    ? backendsOf(context, dns, { port: undefined, slices: objects.slicesOf(dns) })
-    : []
   for (const caller of context.once(callersOf).get(keyOf(service)) ?? []) {
     if (caller.port !== undefined && caller.port !== port.port && caller.port !== port.name)
       continue
-    const lookup =
-      caller.usesDns && resolver?.pod && machinery.policyBlock(caller.pod, resolver.pod, 53, 'UDP')
-    if (lookup) return blockVerdict(context, caller, { block: lookup, target: 'DNS' })
-    const block = machinery.policyBlock(
-      caller.pod,
-      backend.pod,
-      backend.targetPort ?? 0,
-      port.protocol ?? 'TCP',
-    )
-    if (block) return blockVerdict(context, caller, { block, target: service.metadata.name })
+    const { pod, usesDns, isGuess } = caller
+    const blocker =
+      (usesDns ? lookupBlocker(context, pod) : undefined) ??
+      callBlocker(context, pod, { service, port: port.port, protocol: port.protocol ?? 'TCP' })
+    if (!blocker) continue
+    const { policy, target, source } = blocker
+    const names = { policy: policy.metadata.name, caller: context.workloadOf(pod).metadata.name }
+    return {
+      ...stuck({ type: 'policyBlocks', ...names, target }, source),
+      ...(isGuess && { isGuess }),
+    }
   }
   return undefined
-}
-
-function blockVerdict(
-  context: DiagnosisContext,
-  { pod, isGuess }: Caller,
-  { block, target }: { block: PolicyBlock; target: string },
-): Verdict | undefined {
-  const policy = blockingPolicy(context, block)
-  if (!policy) return undefined
-  const caller = context.workloadOf(pod).metadata.name
-  const cause = { type: 'policyBlocks', policy: policy.metadata.name, caller, target } as const
-  return {
-    ...stuck(cause, fieldSource(policy, ['spec', block.direction])),
-    ...(isGuess && { isGuess }),
-  }
 }

@@ -16,6 +16,7 @@ import { failureLineOf } from '../containers/log-lines'
 import { unencodedSecretRemark } from '../containers/variables'
 import type { DiagnosisContext } from '../context'
 import { controlPlaneOf } from '../machines/control-plane'
+import { ownCallRemark } from '../network/own-calls'
 import { examinePod } from '../pods/pods'
 import { fieldSource, ok, remark, stuck, waiting, worst } from '../verdict'
 import {
@@ -78,7 +79,8 @@ export function jobVerdict(context: DiagnosisContext, job: Job): WorkloadVerdict
       controlPlaneOf(context).controllers ??
       retry ??
       controllerWait(context, job))
-  return { ...(worst([succeeded === 0 && known, own, missing]) ?? ok), counts }
+  const verdict = worst([succeeded === 0 && known, own, missing])
+  return { ...(verdict ?? ownCallRemark(context, pods.filter(isPodActive)) ?? ok), counts }
 }
 
 /** Explains the back-off after a pod whose failure has no known cause. */

@@ -7,6 +7,7 @@ import { unencodedSecretRemark } from '../containers/variables'
 import type { DiagnosisContext } from '../context'
 import { dropRemarks } from '../network/dropped-requests'
 import { serverCallVerdict } from '../network/failed-calls'
+import { ownCallRemark } from '../network/own-calls'
 import type { PodFinding } from '../pods/pods'
 import { worst } from '../verdict'
 import { overloadVerdict } from './overload'
@@ -21,13 +22,14 @@ export function servingVerdict(
 ): Verdict | undefined {
   const pods = findings.filter(({ standing }) => standing === 'ready').map(({ pod }) => pod)
   const callers = pods.filter((pod) =>
-    pod.spec.containers.some(({ name }) => context.machinery?.serverCalls(pod, name)[0]),
+    pod.spec.containers.some(({ name }) => context.machinery?.failedCalls(pod, name)[0]),
   )
   return (
     worst(callers.flatMap(podContainers).map((one) => serverCallVerdict(context, one))) ??
     overloadVerdict(context, workload, pods) ??
     livenessRemark(context, pods) ??
     context.once(dropRemarks).get(workload) ??
+    ownCallRemark(context, callers) ??
     unencodedSecretRemark(context, pods[0]) ??
     rootPasswordRemark(context, pods[0]) ??
     hiddenPageRemark(context, pods[0]) ??

@@ -1,24 +1,76 @@
-import type { ServerCall } from '../../../lab/calls/call'
+import type { FailedCall } from '../../../lab/calls/call'
+import type { Micros } from '../../../sim/time'
+import type { NetworkPayload, NetworkResult } from '../../../userland/net/network'
+import { isDatabaseProtocol, type Reply, refusalIn } from '../../../userland/net/refusals'
 
-const callsMax = 16
+type Attempt = Pick<FailedCall, 'host' | 'port' | 'isForRequest'>
 
-/** The latest call to each address that a server made for a request. Only the diagnosis reads it. */
+const entriesMax = 16
+
+/**
+ * The calls of a container that have failed or are under way, the latest for each address and each
+ * HTTP path. A success removes its entry. Only the diagnosis reads them.
+ */
 export class CallLog {
-  readonly #calls = new Map<string, ServerCall>()
+  readonly #calls = new Map<string, FailedCall>()
+  /** The name that each address was last resolved from, as most programs connect to an address. */
+  readonly #names = new Map<string, string>()
+  readonly #now: () => Micros
 
-  get all(): readonly ServerCall[] {
+  constructor(now: () => Micros) {
+    this.#now = now
+  }
+
+  get all(): readonly FailedCall[] {
     return [...this.#calls.values()]
   }
 
-  /** Records a call that is under way. The previous outcome for its address stays until it ends. */
-  begin(call: ServerCall): void {
-    if (!this.#calls.has(addressOf(call))) this.end(call)
+  add(call: Omit<FailedCall, 'at'> & { readonly at?: Micros }): void {
+    const now = this.#now()
+    setBounded(this.#calls, keyOf(call), { at: now, ...call, endedAt: now })
   }
 
-  end(call: ServerCall): void {
-    this.#calls.set(addressOf(call), call)
-    if (this.#calls.size > callsMax) this.#calls.delete(this.#calls.keys().next().value ?? '')
+  /** Returns the function that records the result of a program's own lookup. */
+  beginLookup(host: string): (result: NetworkResult<readonly string[]>) => void {
+    const call = { host, port: undefined, isForRequest: false, at: this.#now() }
+    return (result) => {
+      if (!result.ok) return this.add({ ...call, error: result.fault })
+      this.#calls.delete(keyOf(call))
+      for (const address of result.value) setBounded(this.#names, address, host)
+    }
+  }
+
+  /** Returns the function that records a call's result. Until then, its previous failure stays. */
+  begin(attempt: Attempt, payload: NetworkPayload): (result: NetworkResult<Reply>) => void {
+    const host = this.#names.get(attempt.host) ?? attempt.host
+    const call = { ...attempt, host, isDatabase: isDatabaseProtocol(payload), at: this.#now() }
+    const key = keyOf(call)
+    if (!this.#calls.has(key)) setBounded(this.#calls, key, call)
+    return (result) => {
+      if (!result.ok) return this.add({ ...call, error: result.fault })
+      const reply = result.value
+      // A bare connection doesn't show that a login would succeed.
+      if (reply !== undefined || !this.#calls.get(key)?.refusal) this.#calls.delete(key)
+      const refusal = refusalIn(payload, reply)
+      if (typeof reply !== 'object') return refusal && this.add({ ...call, refusal })
+      // The statuses that a proxy gets depend on what its clients ask for.
+      if (call.isForRequest) return
+      const page = {
+        ...call,
+        path: payload.http?.path.split('?')[0],
+        status: reply.status,
+        refusal,
+      }
+      if (reply.status >= 400) this.add(page)
+      else this.#calls.delete(keyOf(page))
+    }
   }
 }
 
-const addressOf = ({ host, port }: ServerCall) => `${host} ${port}`
+const keyOf = ({ host, port, status, path, refusal }: Omit<FailedCall, 'at'>): string =>
+  `${host} ${port} ${status === undefined ? '' : (path ?? refusal)}`
+
+function setBounded<T>(map: Map<string, T>, key: string, value: T): void {
+  map.set(key, value)
+  if (map.size > entriesMax) map.delete(map.keys().next().value ?? '')
+}

@@ -7,7 +7,6 @@ import {
   closedError,
   connectionOf,
   type DialOptions,
-  type FailedCall,
   type HttpRequest,
   type HttpResponse,
   type Network,
@@ -19,8 +18,10 @@ import {
   type ResolveOptions,
   type Socket,
   transportOf,
+  type UnseenFailure,
 } from '../../../userland/net/network'
 import type { HttpOutcome } from '../../../userland/net/pod-port'
+import type { Reply } from '../../../userland/net/refusals'
 import { RequestChain } from '../../../userland/net/request-chain'
 import type { Computer } from '../../../userland/shell/process'
 import type { ProcessTable } from '../../../userland/shell/process-table'
@@ -62,7 +63,6 @@ export interface ContainerNetworkDeps extends StubResolverDeps {
 
 type RequestContext = Pick<HttpRequest, 'chain' | 'trace'>
 
-const databaseProtocols = ['mysql', 'redis', 'mongodb']
 const connectionsMax = 256
 const loopMessage =
   'kubarium: dropped a request that servers forward in a loop. Check where this one sends its requests.'
@@ -128,14 +128,21 @@ export class ContainerNetwork implements Network {
 
   get #callLog(): CallLog {
     if (!this.#lazyCallLog) {
-      this.#lazyCallLog = new CallLog()
+      this.#lazyCallLog = new CallLog(this.#deps.now)
       this.#deps.onCallLog?.(this.#lazyCallLog)
     }
     return this.#lazyCallLog
   }
 
-  noteFailedCall(call: FailedCall): void {
-    this.#callLog.end({ ...call, at: this.#deps.now(), isDatabase: true, hasSucceeded: false })
+  /** Whether a process of the container's own command is running at this instant. */
+  get #isOwnProgram(): boolean {
+    const { onCallLog, processes } = this.#deps
+    return !!onCallLog && processes?.().stepping?.isFromExec === false
+  }
+
+  noteFailedCall(call: UnseenFailure): void {
+    if (this.#deps.processes?.().stepping?.isFromExec) return
+    this.#callLog.add({ ...call, isForRequest: !!this.#context })
   }
 
   resolve(
@@ -147,6 +154,8 @@ export class ContainerNetwork implements Network {
       ? undefined
       : (forwarded?.open(name, 'forward') ?? this.#tracer.open(name))
     const result = this.#resolve(name, timeout, { trace, nameServers })
+    if (!isCheck && !this.#context && this.#isOwnProgram)
+      result.onDone(this.#callLog.beginLookup(name))
     result.onDone((found) => {
       if (!trace || !found.ok) return
       this.#tracer.recordStep({ type: 'lookup', host: name, addresses: found.value, trace })
@@ -352,7 +361,7 @@ export class ContainerNetwork implements Network {
     }
   }
 
-  #send<T>(
+  #send<T extends Reply>(
     host: string,
     port: number,
     payload: NetworkPayload,
@@ -365,14 +374,11 @@ export class ContainerNetwork implements Network {
       return Future.resolved({ ok: false, fault: 'reset' })
     }
     const result = new Future<NetworkResult<T>>()
-    if (this.#context && !payload.http?.call) {
-      const isDatabase = databaseProtocols.includes(payload.protocolMessage?.protocol ?? '')
-      const call = { host, port, isDatabase, at: this.#deps.now() }
-      this.#callLog.begin(call)
-      result.onDone((end) =>
-        this.#callLog.end({ ...call, hasSucceeded: end.ok, ...(!end.ok && { error: end.fault }) }),
-      )
-    }
+    const isForRequest = !!this.#context
+    // Neither a ping, which has no port, nor a datagram shows whether a server listens.
+    const isOwn = !isForRequest && port > 0 && transportOf(payload) === 'tcp' && this.#isOwnProgram
+    if ((isForRequest || isOwn) && !payload.http?.call)
+      result.onDone(this.#callLog.begin({ host, port, isForRequest }, payload))
     if (kept) result.onDone(({ ok }) => ok || kept.close())
     this.hasSentRequests = true
     const resolve = this.#resolveInContext(result)

@@ -37,8 +37,6 @@ export const guestbookOf =
       }
       const reply = decodeResp(outcome.value)
       const isError = typeof reply === 'object' && 'error' in reply
-      if (isError && reply.error.startsWith('NOAUTH'))
-        computer.network.noteFailedCall?.({ host, port: 6379, refusal: reply.error })
       if (isError) response.resolve(fatal(`Response\\ServerException: ${reply.error}`))
       else {
         const json = isWriting ? '{"message": "Updated"}' : `{"data": "${reply ?? ''}"}`

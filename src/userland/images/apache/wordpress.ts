@@ -79,11 +79,6 @@ function send(process: Process, database: string, sql: string): Future<SqlRespon
   const socket = host === '' || host === 'localhost' ? path : undefined
   const target = findEndpoint(process, socket, { host, port: Number(port) })
   if (!target.ok) {
-    process.computer.network.noteFailedCall?.({
-      host: 'localhost',
-      port: Number(port),
-      error: 'refused',
-    })
     return Future.resolved({ results: [], database, refused: '2002: No such file or directory' })
   }
   const request: SqlRequest = {

@@ -3,8 +3,6 @@ import type { Process } from '../../shell/process'
 import type { SqlRequest, SqlResponse } from '../sql/server'
 
 const timeout = seconds(60)
-/** `ER_ACCESS_DENIED_ERROR` and `ER_BAD_DB_ERROR`. */
-const loginErrors = /^104[59] /
 const socketErrors: { readonly [fault: string]: string } = {
   name: '-2 Name does not resolve',
   again: '-3 Try again',
@@ -19,12 +17,8 @@ export function queryMysql(
 ): void {
   const message = { protocol: 'mysql', session: '', text: JSON.stringify(request) }
   computer.network.sendMessage(host, port, message, timeout).onDone((outcome) => {
-    if (outcome.ok && outcome.value.startsWith('{"results"')) {
-      const response: SqlResponse = JSON.parse(outcome.value)
-      const { refused: refusal = '' } = response
-      if (loginErrors.test(refusal)) computer.network.noteFailedCall?.({ host, port, refusal })
-      return onResponse(response)
-    }
+    if (outcome.ok && outcome.value.startsWith('{"results"'))
+      return onResponse(JSON.parse(outcome.value))
     const reason = (!outcome.ok && socketErrors[outcome.fault]) || '111 Connection refused'
     const refused = `2003: Can't connect to MySQL server on '${host}:${port}' (${reason})`
     onResponse({ results: [], database: request.database, refused })

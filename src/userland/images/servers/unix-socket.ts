@@ -33,11 +33,18 @@ export function bindSocket(
 
 /** Returns where a client sends its messages: to the server of `socket` if given, or else to `tcp`. */
 export function findEndpoint(
-  { files, computer }: Process,
+  process: Process,
   socket: string | undefined,
   tcp: Endpoint,
 ): FileResult<Endpoint> {
   if (socket === undefined) return { ok: true, value: tcp }
+  const found = findServer(process, socket)
+  const call = { host: 'localhost', port: tcp.port, isDatabase: true, isSocket: true }
+  if (!found.ok) process.computer.network.noteFailedCall?.({ ...call, error: 'refused' })
+  return found
+}
+
+function findServer({ files, computer }: Process, socket: string): FileResult<Endpoint> {
   const found = files.stat(socket)
   if (!found.ok) return found
   if (!hasPermission(files.user, found.value, writeAccess)) return fail('EACCES')

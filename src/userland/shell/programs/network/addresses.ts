@@ -9,7 +9,7 @@ import { parseResolvConf, type ResolverSettings } from '../../../dns/resolver'
 import type { UserFiles } from '../../../files/file-system'
 import { usesMusl } from '../../../files/musl'
 import type { NetworkError } from '../../../net/network'
-import type { ParsedUrl } from '../../../net/url'
+import { type ParsedUrl, parseUrl } from '../../../net/url'
 import type { Process } from '../../process'
 import { reportNoInternet } from './download'
 
@@ -36,6 +36,13 @@ interface AddressResult {
    * The reason that resolution failed, in the words of `gai_strerror`. Empty on success.
    */
   readonly reason: string
+}
+
+/** Parses the URL that a client is asked to get. One without a host is recorded as a failed call. */
+export function parseTarget({ computer }: Process, text: string): ParsedUrl | undefined {
+  const url = parseUrl(text)
+  if (!url) computer.network.noteFailedCall?.({ host: '', port: undefined, error: 'name' })
+  return url
 }
 
 /**

@@ -9,6 +9,7 @@ import { reasonPhrases } from '../../../../net/statuses'
 import { type ParsedUrl, parseUrl, resolveRedirect } from '../../../../net/url'
 import { reportGap, reportUnsimulated, unknownGap } from '../../../options'
 import type { Process } from '../../../process'
+import { parseTarget } from '../addresses'
 import { type Body, readBody } from './body'
 import { emptyMeter, formatProgressMeter } from './meter'
 import { type CurlOptions, parseCurlOptions } from './options'
@@ -144,7 +145,7 @@ class Download {
   *#attempt(): Task<number | CurlError> {
     const options = this.#options
     this.#startTime = this.#process.computer.now()
-    let url = parseUrl(this.#url)
+    let url = parseTarget(this.#process, this.#url)
     if (!url) return { code: 3, text: 'URL rejected: No host part in the URL' }
     if (options.has('get') && this.#body) {
       const sign = url.path.includes('?') ? '&' : '?'

@@ -7,7 +7,7 @@ import { headerOf } from '../../../../net/network'
 import { type ParsedUrl, parseUrl, resolveRedirect } from '../../../../net/url'
 import { parseOptions, reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
-import { resolveAddress } from '../addresses'
+import { parseTarget, resolveAddress } from '../addresses'
 import { connectErrorText } from '../connect-errors'
 import { recordPlaceholderSite } from '../download'
 import { verifyServerCertificate } from '../trust'
@@ -48,7 +48,7 @@ export function* busyboxWget(process: Process): Task<number> {
   const timeoutOption = options.value('T')
   const timeout: Micros = seconds(Number(timeoutOption ?? defaultTimeoutSeconds))
   for (const url of options.operands) {
-    let to = parseUrl(url)
+    let to = parseTarget(process, url)
     for (let redirects = 0; ; redirects++) {
       if (!to || !/^https?$/.test(to.scheme)) {
         yield* process.reportError(`not an http or ftp url: ${url}`)

@@ -18,7 +18,7 @@ import { formatDate } from '../../../dates'
 import type { Options } from '../../../getopt'
 import { parseOptions } from '../../../options'
 import type { Process } from '../../../process'
-import { findAddress, isAddress, printHostAdvice } from '../addresses'
+import { findAddress, isAddress, parseTarget, printHostAdvice } from '../addresses'
 import { recordPlaceholderSite, tryDownload } from '../download'
 import { verifyServerCertificate } from '../trust'
 import { buildWgetRequest, defaultFileName, sendWgetRequest, statusLine } from './request'
@@ -95,7 +95,7 @@ function* fetchUrl(process: Process, options: Options, url: string): Task<number
   const isQuiet = options.has('q')
   const log = (text: string) => (isQuiet ? noop() : process.errors.write(text))
   const tries = Number(options.value('t') ?? defaultTries) || Number.POSITIVE_INFINITY
-  let to = parseUrl(url)
+  let to = parseTarget(process, url)
   for (let attempt = 1, redirects = 0; ;) {
     if (!to || !/^https?$/.test(to.scheme)) {
       yield* process.errors.write(`${url}: Unsupported scheme.\n`)

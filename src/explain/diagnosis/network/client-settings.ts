@@ -1,0 +1,62 @@
+// Finds the variable that leaves a client without its host, its user or its password.
+
+import type { Source } from '../../../lab/diagnosis/diagnosis'
+import { editDistance } from '../../../std/closest-word'
+import { commandLineOf, type PodContainer } from '../containers/containers'
+import { variableSource, variablesIn } from '../containers/variables'
+import type { DiagnosisContext } from '../context'
+
+/** Why a call has failed, in complete sentences, and the field that is most likely wrong. */
+export interface Finding {
+  readonly reason: string
+  readonly source: Source | undefined
+}
+
+/** For each setting: the variables that clients read, and the references to it in a script. */
+const settings = {
+  host: {
+    names: ['PGHOST', 'MYSQL_HOST'],
+    references: /(?:\/\/|@|\s-h ?|--host[= ]|\bnc(?: -\w+(?: \d+)?)* )"?\$\{?(\w+)\b(?!:?[-=])/g,
+  },
+  user: { names: ['PGUSER'], references: /(?:\s-[uU] ?|--user\w*[= ])"?\$\{?(\w+)\b(?!:?[-=])/g },
+  password: {
+    names: ['PGPASSWORD', 'MYSQL_PWD', 'REDISCLI_AUTH'],
+    references: /\$\{?(\w*(?:PASS|PWD)\w+)\b(?!:?[-=])/gi,
+  },
+}
+/** Matches the variables that the kubelet and the runtime set. */
+const implicitVariable = /^HOSTNAME$|_SERVICE_(HOST|PORT)|_PORT_\d/
+
+/** Undefined unless a variable for the setting is empty, unset or misspelled. */
+export function missingSetting(
+  context: DiagnosisContext,
+  container: PodContainer,
+  setting: keyof typeof settings,
+): Finding | undefined {
+  const { pod, spec, path } = container
+  const { names, references } = settings[setting]
+  const line = commandLineOf(spec)
+  const variables = variablesIn(context, container)
+  const isSetByScript = (name: string) => new RegExp(`(?<![$\\w{])${name}\\b`).test(line)
+  const used = Array.from(line.matchAll(references), ([, name = '']) => name)
+  for (const name of [...used, ...names]) {
+    if (implicitVariable.test(name) || isSetByScript(name)) continue
+    const variable = variables.find(({ key }) => key === name)
+    // The value of a pod's field, or of a key that was deleted after the start, isn't known.
+    const isKnown = variable?.from || !spec.env?.find((one) => one.name === name)?.valueFrom
+    if (variable?.value === '' && isKnown)
+      return { reason: `${name} is empty.`, source: variableSource(context, container, variable) }
+    if (variable) continue
+    const similar = variables.find(
+      ({ key }) => editDistance(key.replaceAll('_', ''), name.replaceAll('_', '')) <= 1,
+    )
+    if (similar) {
+      const source = context.podSource(pod, [...path, ...similar.path, 'name'])
+      return { reason: `The container has the variable ${similar.key}, but not ${name}.`, source }
+    }
+    const source = context.podSource(pod, [...path, 'env'])
+    if (used.includes(name))
+      return { reason: `The container's env has no variable ${name}.`, source }
+  }
+  return undefined
+}
