@@ -29,6 +29,7 @@ const kubectl = (args = 'get pods') => loop(`kubectl ${args}`, 'bitnami/kubectl'
 const as = (account: string) => `serviceAccountName: ${account}`
 const token = '$(cat /var/run/secrets/kubernetes.io/serviceaccount/token)'
 const pages = 'image: nginx, volumeMounts: [{ name: d, mountPath: /usr/share/nginx/html }]'
+const siteVolume = 'volumes: [{ name: d, configMap: { name: site } }]'
 const once = 'restartPolicy: Never'
 
 const cases: readonly [name: string, container: string, RegExp, pod?: string][] = [
@@ -41,6 +42,9 @@ const cases: readonly [name: string, container: string, RegExp, pod?: string][] 
   ['headless', curl('peers:81'), /ok .*nothing listens on port 81 in web/],
   ['port', loop('nc -z -w 2 web 81'), /ok .*Service web has no port 81, only 80/],
   ['unset', loop('wget http://$TO'), /ok .*no variable TO/],
+  ['no-operand', loop('wget -qO- -T 2 $TO'), /ok .*no variable TO/],
+  ['argument', loop('redis-cli -h $TO ping', 'redis'), /ok .*no variable TO/],
+  ['no-account', psql({ ...login, PGUSER: 'clerk' }), /ok .*"clerk".*pod\/db .*env\]/],
   ['no-url', curl('http://$TO'), /ok .*no variable TO/],
   ['page', curl('site'), /ok .*status 403.*has no index\.html.*configmap\/site data\]/],
   ['no-dns', curl('web'), /ok .*from no-dns to DNS.*spec\.egress\]/],
@@ -88,7 +92,7 @@ beforeAll(() => {
     bind() { kubectl create rolebinding $1 --role=$2 --serviceaccount=default:$1; }
     bind reader pods; bind lost pod; bind idle services; bind raeder configmaps`)
   pod('web', 'image: nginx')
-  pod('site', pages, 'volumes: [{ name: d, configMap: { name: site } }]')
+  pod('site', pages, siteVolume)
   pod('db', `image: "postgres:17", ${env({ POSTGRES_PASSWORD: 'p' })}`)
   pod('cache', 'image: redis, args: [--requirepass, p]')
   const limit = (app: string, egress: string) =>

@@ -123,7 +123,7 @@ const rules: readonly Rule[] = [
     /initdb: error: directory "(\S+)" exists but is not empty/,
     '$1 has files, but no database',
     'Set PGDATA to a subdirectory, or mount with subPath.',
-    ['volumeMounts'],
+    ['env', 'volumeMounts'],
   ],
   [
     /the data directory has files in it/,

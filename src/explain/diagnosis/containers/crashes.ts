@@ -191,6 +191,8 @@ function configuredAt(context: DiagnosisContext, { pod }: PodContainer): Micros 
   )
 }
 
+const toKey = (part: string): string | number => (/^\d+$/.test(part) ? Number(part) : part)
+
 function knownEnding(
   context: DiagnosisContext,
   container: PodContainer,
@@ -204,7 +206,9 @@ function knownEnding(
     (fields.includes('config') && configSource(context, container, subject)) ||
     context.podSource(
       pod,
-      ...fields.flatMap((field) => [path, ['spec']].map((at) => [...at, ...field.split('.')])),
+      ...fields.flatMap((field) =>
+        [path, ['spec']].map((at) => [...at, ...field.split('.').map(toKey)]),
+      ),
     )
   if (fields.includes('host')) {
     const [name = '', namespace = pod.metadata.namespace] = subject.split('.')

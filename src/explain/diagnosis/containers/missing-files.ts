@@ -52,6 +52,7 @@ export function missingKeyReason(
     )
     if (!mount || !files[0] || files.some(({ file }) => path.endsWith(`/${file}`))) continue
     const { kind, name } = files[0].from
+    const volume = container.pod.spec.volumes?.findIndex((one) => one.name === mount.name)
     const present = names(
       files.map(({ file }) => file),
       'other file',
@@ -59,7 +60,7 @@ export function missingKeyReason(
     return {
       cause: `${path} is missing`,
       fix: `${kind} ${name} gives ${mount.at} only ${present}, and hides the image's files there. Correct the key or the path.`,
-      fields: ['config', 'volumeMounts'],
+      fields: ['config', `volumes.${volume}`],
       subject: path,
       mayPass: false,
     }

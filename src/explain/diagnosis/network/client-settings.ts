@@ -1,5 +1,6 @@
 // Finds the variable that leaves a client without its host, its user or its password.
 
+import type { Setting } from '../../../lab/calls/settings'
 import type { Source } from '../../../lab/diagnosis/diagnosis'
 import { editDistance } from '../../../std/closest-word'
 import { commandLineOf, type PodContainer } from '../containers/containers'
@@ -16,7 +17,8 @@ export interface Finding {
 const settings = {
   host: {
     names: ['PGHOST', 'MYSQL_HOST'],
-    references: /(?:\/\/|@|\s-h ?|--host[= ]|\bnc(?: -\w+(?: \d+)?)* )"?\$\{?(\w+)\b(?!:?[-=])/g,
+    references:
+      /(?:\/\/|@|\s-h ?|--host[= ]|\b(?:nc|curl|wget)(?: -\S+(?: [\d-]+)?)* )"?\$\{?(\w+)\b(?!:?[-=])/g,
   },
   user: { names: ['PGUSER'], references: /(?:\s-[uU] ?|--user\w*[= ])"?\$\{?(\w+)\b(?!:?[-=])/g },
   password: {
@@ -26,6 +28,10 @@ const settings = {
 }
 /** Matches the variables that the kubelet and the runtime set. */
 const implicitVariable = /^HOSTNAME$|_SERVICE_(HOST|PORT)|_PORT_\d/
+
+/** False for a pod's field, and for a key that was deleted after the start, whose values aren't known. */
+export const isEmpty = ({ spec }: PodContainer, { key, value, from }: Setting): boolean =>
+  value === '' && (!!from || !spec.env?.find(({ name }) => name === key)?.valueFrom)
 
 /** Undefined unless a variable for the setting is empty, unset or misspelled. */
 export function missingSetting(
@@ -42,9 +48,7 @@ export function missingSetting(
   for (const name of [...used, ...names]) {
     if (implicitVariable.test(name) || isSetByScript(name)) continue
     const variable = variables.find(({ key }) => key === name)
-    // The value of a pod's field, or of a key that was deleted after the start, isn't known.
-    const isKnown = variable?.from || !spec.env?.find((one) => one.name === name)?.valueFrom
-    if (variable?.value === '' && isKnown)
+    if (variable && isEmpty(container, variable))
       return { reason: `${name} is empty.`, source: variableSource(context, container, variable) }
     if (variable) continue
     const similar = variables.find(

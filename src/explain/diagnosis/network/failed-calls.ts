@@ -20,6 +20,7 @@ import { variableSource, variablesIn } from '../containers/variables'
 import type { DiagnosisContext } from '../context'
 import { fieldSource, stuck, worst } from '../verdict'
 import { backendsOf } from './endpoints'
+import { loginVerdict } from './logins'
 import { readySince } from './ready-since'
 
 /** A server in the same pod listens this long after its start. */
@@ -78,7 +79,14 @@ export function callVerdict(
   const service = serviceAt(context, pod, host)
   // A database that has started since may have other accounts.
   if (refusal && service && readySince(context, service) > call.at) return undefined
-  if (refusal) return loginVerdict(context, container, { call, service })
+  if (refusal) {
+    const server = service && servingPod(context, service)
+    return loginVerdict(context, container, {
+      host: service?.metadata.name ?? host,
+      refusal,
+      server,
+    })
+  }
   const isLocal = host === 'localhost' || host === '127.0.0.1'
   const words = isLocal ? [`${port}`, host] : [service?.metadata.name ?? host]
   // An address that no setting names came with the request, unless it is a database's default.
@@ -146,40 +154,4 @@ function mentionOf(
   if (mentions(commandLineOf(container.spec)))
     return context.podSource(container.pod, ...commandFields(container))
   return variables[0] && variableSource(context, container, variables[0])
-}
-
-/** A server doesn't reveal whether the user or the password is wrong, so the source is the likelier. */
-function loginVerdict(
-  context: DiagnosisContext,
-  container: PodContainer,
-  { call, service }: { readonly call: FailedCall; readonly service: Service | undefined },
-): Verdict {
-  const { pod, spec, path } = container
-  const { refusal = '' } = call
-  const host = service?.metadata.name ?? call.host
-  const variables = variablesIn(context, container)
-  const [, noun, mark, name] = /(user|role|database) (['"])(.*?)\2/s.exec(refusal) ?? []
-  const key = noun === 'database' ? /NAME|DATABASE/i : /USER/i
-  const named = variables.find((one) => one.value === name && key.test(one.key))
-  const password = variables.find((one) => /PASS|_PWD|_AUTH/i.test(one.key))
-  const server = service && servingPod(context, service)
-  const serverValues = (server ? podContainers(server) : [])
-    .flatMap((one) => variablesIn(context, one))
-    .map(({ value }) => value)
-  // PostgreSQL puts names in double quotes.
-  const isKnownUser = [mark === '"' ? 'postgres' : 'root', ...serverValues].includes(name ?? '')
-  const isKnownPassword = !!password && serverValues.includes(password.value)
-  const isUserWrong = name !== undefined && !isKnownUser && (!named || isKnownPassword)
-  const isNameWrong = noun === 'database' || name?.endsWith('\n') || isUserWrong
-  const variable = isNameWrong ? named : password
-  // A password may have a dollar sign by chance, so only a whole reference counts.
-  const [reference] = /(?<==)\$[({]?\w+[)}]?$/.exec(variable?.line ?? '') ?? []
-  const unexpanded = unexpandedVerdict(context, container, reference)
-  if (unexpanded) return unexpanded
-  const source = variable
-    ? variableSource(context, container, variable)
-    : context.podSource(pod, [...path, 'env'])
-  const message = refusal.replace(/^\d+ \(\w+\): |@'.*/g, '')
-  const withNewline = variable?.value.endsWith('\n') ? variable.key : undefined
-  return stuck({ type: 'loginRefused', container: spec.name, host, message, withNewline }, source)
 }

@@ -150,6 +150,8 @@ function addressFinding(
   const lacksHost = (cause && isSocket) || (isUnknownName && isArgument)
   const unset = lacksHost && missingSetting(context, container, 'host')
   if (unset) return unset
+  if (isSocket && cause?.type === 'notListening' && cause.others.length === 0)
+    return { reason: 'No server runs in its pod. Give the client a host.', source }
   const similar = isUnknownName && similarHost(context, container.pod, host)
   const hint = similar ? ` Did you mean ${similar}?` : ''
   if (!cause || host === '') return undefined

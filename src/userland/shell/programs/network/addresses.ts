@@ -9,7 +9,7 @@ import { parseResolvConf, type ResolverSettings } from '../../../dns/resolver'
 import type { UserFiles } from '../../../files/file-system'
 import { usesMusl } from '../../../files/musl'
 import type { NetworkError } from '../../../net/network'
-import { type ParsedUrl, parseUrl } from '../../../net/url'
+import type { ParsedUrl } from '../../../net/url'
 import type { Process } from '../../process'
 import { reportNoInternet } from './download'
 
@@ -38,11 +38,9 @@ interface AddressResult {
   readonly reason: string
 }
 
-/** Parses the URL that a client is asked to get. One without a host is recorded as a failed call. */
-export function parseTarget({ computer }: Process, text: string): ParsedUrl | undefined {
-  const url = parseUrl(text)
-  if (!url) computer.network.noteFailedCall?.({ host: '', port: undefined, error: 'name' })
-  return url
+/** Records for the diagnosis that a client was given no URL, or one without a host. */
+export function noteMissingHost({ computer }: Process): void {
+  computer.network.noteFailedCall?.({ host: '', port: undefined, error: 'name' })
 }
 
 /**

@@ -9,7 +9,7 @@ import { reasonPhrases } from '../../../../net/statuses'
 import { type ParsedUrl, parseUrl, resolveRedirect } from '../../../../net/url'
 import { reportGap, reportUnsimulated, unknownGap } from '../../../options'
 import type { Process } from '../../../process'
-import { parseTarget } from '../addresses'
+import { noteMissingHost } from '../addresses'
 import { type Body, readBody } from './body'
 import { emptyMeter, formatProgressMeter } from './meter'
 import { type CurlOptions, parseCurlOptions } from './options'
@@ -39,6 +39,7 @@ export function* curl(process: Process): Task<number> {
     yield* process.print('Usage: curl [options...] <url>\n')
     return 0
   }
+  if (!parseUrl(options.urls[0] ?? '')) noteMissingHost(process)
   if (options.urls.length === 0) {
     yield* process.errors.write(`curl: (2) no URL specified\n${helpHint}`)
     return 2
@@ -145,7 +146,7 @@ class Download {
   *#attempt(): Task<number | CurlError> {
     const options = this.#options
     this.#startTime = this.#process.computer.now()
-    let url = parseTarget(this.#process, this.#url)
+    let url = parseUrl(this.#url)
     if (!url) return { code: 3, text: 'URL rejected: No host part in the URL' }
     if (options.has('get') && this.#body) {
       const sign = url.path.includes('?') ? '&' : '?'

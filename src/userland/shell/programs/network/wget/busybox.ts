@@ -7,7 +7,7 @@ import { headerOf } from '../../../../net/network'
 import { type ParsedUrl, parseUrl, resolveRedirect } from '../../../../net/url'
 import { parseOptions, reportUsageError } from '../../../options'
 import type { Process } from '../../../process'
-import { parseTarget, resolveAddress } from '../addresses'
+import { noteMissingHost, resolveAddress } from '../addresses'
 import { connectErrorText } from '../connect-errors'
 import { recordPlaceholderSite } from '../download'
 import { verifyServerCertificate } from '../trust'
@@ -42,13 +42,14 @@ const defaultTimeoutSeconds = 900
 export function* busyboxWget(process: Process): Task<number> {
   const options = yield* parseOptions(process, rules)
   if (typeof options === 'number') return options
+  if (!parseUrl(options.operands[0] ?? '')) noteMissingHost(process)
   if (options.operands.length === 0) return yield* reportUsageError(process, rules)
   const isQuiet = options.has('q')
   const log = (text: string) => (isQuiet ? noop() : process.errors.write(text))
   const timeoutOption = options.value('T')
   const timeout: Micros = seconds(Number(timeoutOption ?? defaultTimeoutSeconds))
   for (const url of options.operands) {
-    let to = parseTarget(process, url)
+    let to = parseUrl(url)
     for (let redirects = 0; ; redirects++) {
       if (!to || !/^https?$/.test(to.scheme)) {
         yield* process.reportError(`not an http or ftp url: ${url}`)

@@ -18,7 +18,7 @@ import { formatDate } from '../../../dates'
 import type { Options } from '../../../getopt'
 import { parseOptions } from '../../../options'
 import type { Process } from '../../../process'
-import { findAddress, isAddress, parseTarget, printHostAdvice } from '../addresses'
+import { findAddress, isAddress, noteMissingHost, printHostAdvice } from '../addresses'
 import { recordPlaceholderSite, tryDownload } from '../download'
 import { verifyServerCertificate } from '../trust'
 import { buildWgetRequest, defaultFileName, sendWgetRequest, statusLine } from './request'
@@ -79,6 +79,7 @@ export function* gnuWget(process: Process): Task<number> {
     yield* process.print('GNU Wget 1.25.0 built on linux-gnu.\n')
     return 0
   }
+  if (!parseUrl(options.operands[0] ?? '')) noteMissingHost(process)
   if (options.operands.length === 0) {
     yield* process.errors.write(
       "wget: missing URL\nUsage: wget [OPTION]... [URL]...\n\nTry `wget --help' for more options.\n",
@@ -95,7 +96,7 @@ function* fetchUrl(process: Process, options: Options, url: string): Task<number
   const isQuiet = options.has('q')
   const log = (text: string) => (isQuiet ? noop() : process.errors.write(text))
   const tries = Number(options.value('t') ?? defaultTries) || Number.POSITIVE_INFINITY
-  let to = parseTarget(process, url)
+  let to = parseUrl(url)
   for (let attempt = 1, redirects = 0; ;) {
     if (!to || !/^https?$/.test(to.scheme)) {
       yield* process.errors.write(`${url}: Unsupported scheme.\n`)
