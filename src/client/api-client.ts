@@ -300,6 +300,7 @@ export class ApiClient {
         path,
         query,
         command: request.command,
+        guesses: request.guesses,
         contentType,
         accept,
         userAgent,

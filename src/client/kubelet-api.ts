@@ -19,6 +19,8 @@ export interface KubeletRequest {
   readonly query: { readonly [name: string]: string }
   /** The command and arguments of an exec request. */
   readonly command?: readonly string[]
+  /** As in `ApiRequest`. */
+  readonly guesses?: boolean | undefined
   /** The client's certificate. Undefined if it presented none. */
   readonly certificate?: Certificate | undefined
   /** The client's bearer token. Undefined if it sent none. */

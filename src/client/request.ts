@@ -53,6 +53,11 @@ export interface ApiRequest {
   readonly isInput?: true
   /** Set for a write of the page's own controls. */
   readonly action?: ActionMark
+  /**
+   * Set for an exec, an attach or a shell in which a program that isn't simulated counts as a success:
+   * that of a pod's script, of a lesson's `Start`, or of a run of version 1.5 or earlier.
+   */
+  readonly guesses?: boolean | undefined
 }
 
 /** The `userAgent` of what the page does by itself. The cause record then names Kubarium, and not the user. */

@@ -249,12 +249,13 @@ export class Cluster {
    * Types a line into a shell on the user's computer. Returns an error message for any other
    * machine.
    */
-  type({ machine = laptopName, session, line }: TypedLine): Future<TypedLineResult> | string {
+  type(line: TypedLine): Future<TypedLineResult> | string {
+    const { machine = laptopName } = line
     if (machine !== laptopName) return `there is no shell on "${machine}"`
     // Lessons type their scripts this way, and may use `lab eval` in them.
     this.sim.modules.preload(checksModule)
     this.sim.modules.provide(...shellModules)
-    return this.actions.trackRunning(this.laptop.type(session, line))
+    return this.actions.trackRunning(this.laptop.type(line))
   }
 
   /** Sends an API request as an input of the run, and records it as a user action. */
@@ -305,7 +306,12 @@ export class Cluster {
     const stepsDone = this.stepStatuses?.flatMap(({ step, doneAt }) => (doneAt ? step : []))
     return {
       objects,
-      state: { ...state, ...(setup && { setup }), ...(stepsDone && { stepsDone }) },
+      state: {
+        ...state,
+        failsUnsimulated: true,
+        ...(setup && { setup }),
+        ...(stepsDone && { stepsDone }),
+      },
     }
   }
 

@@ -22,6 +22,9 @@ export interface Gap {
   readonly skippedWork?: string | undefined
 }
 
+/** With this variable, a typed command succeeds even if its program isn't simulated. */
+export const guessVariable = 'KUBARIUM_GUESS'
+
 export function refusedGap(
   kind: GapKind,
   name: string,

@@ -12,6 +12,8 @@ export const sshPort = 22
 export interface SshRequest {
   readonly command?: string
   readonly terminal?: { readonly columns: number; readonly rows: number }
+  /** Whether the client's process is typed. */
+  readonly isTyped: boolean
 }
 
 export type SshInput =

@@ -40,7 +40,7 @@ export class Sshd implements Process {
     })
   }
 
-  #login({ command, terminal }: SshRequest, client: StreamEnd): void {
+  #login({ command, terminal, isTyped }: SshRequest, client: StreamEnd): void {
     this.computer ??= this.#createComputer(this.#env)
     const computer = this.computer
     const send = (output: SshOutput) => {
@@ -70,6 +70,7 @@ export class Sshd implements Process {
       output,
       errors,
       terminal: pty,
+      isTyped,
       parent:
         systemdOf(this.#env.host)
           ?.units()

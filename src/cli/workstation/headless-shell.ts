@@ -28,6 +28,8 @@ export interface HeadlessShellOptions {
   readonly computer: Computer
   readonly files: UserFiles
   readonly variables: ReadonlyMap<string, string>
+  /** Whether programs that aren't simulated count as a success. See `Process.isTyped`. */
+  readonly guesses?: boolean | undefined
 }
 
 /**
@@ -63,11 +65,12 @@ export class HeadlessShell implements Input {
    * Submits input, and resolves to the output and exit code when the shell is back at its prompt.
    * Only one call may be in progress at a time.
    */
-  type(text: string): Future<TypedLineResult> {
+  type(text: string, guesses = false): Future<TypedLineResult> {
     const result = new Future<TypedLineResult>()
     this.#result = result
     this.#input = bytesOf(text.endsWith('\n') ? text : `${text}\n`)
     if (!this.#process) this.#start()
+    if (this.#process) this.#process.isTyped = !guesses
     const inputAvailable = this.#inputAvailable
     this.#inputAvailable = new Future()
     inputAvailable.resolve()

@@ -102,7 +102,7 @@ export function environmentOf(process: Process, dial: Dial): Environment {
  * Wraps a server handle so that its watches and connections are closed when the process exits, for
  * any reason.
  */
-function bindToProcess({ computer, pid }: Process, server: Server): Server {
+function bindToProcess({ computer, pid, isTyped }: Process, server: Server): Server {
   const process = computer.processes.find(pid)
   const { exited } = process ?? {}
   const guard =
@@ -122,7 +122,7 @@ function bindToProcess({ computer, pid }: Process, server: Server): Server {
       return handle
     },
     connect: (request, onFrame) => {
-      const connection = server.connect(request, guard(onFrame))
+      const connection = server.connect({ ...request, guesses: !isTyped }, guard(onFrame))
       exited?.onDone(() => connection.send({ type: 'hangUp' }))
       return connection
     },

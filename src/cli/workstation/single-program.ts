@@ -18,7 +18,7 @@ export interface SingleProgram {
 
 /** Runs one program without a terminal or stdin. The page's buttons run commands this way. */
 export function startProgram(
-  { computer, files, variables }: HeadlessShellOptions,
+  { computer, files, variables, guesses }: HeadlessShellOptions,
   args: readonly string[],
   { write, onOutcome, onEnd }: ProgramCallbacks,
 ): SingleProgram {
@@ -34,6 +34,7 @@ export function startProgram(
       variables,
       args,
       parent: 1,
+      isTyped: !guesses,
       input: noInput,
       errors,
       output: outputTo((bytes) => write(1, bytes)),

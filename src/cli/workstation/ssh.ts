@@ -39,6 +39,7 @@ export function ssh(env: ProcessEnv): Program {
     const hasTerminal = process.terminal && (command.length === 0 || wantsTerminal)
     const { terminal } = process
     const request: SshRequest = {
+      isTyped: process.isTyped,
       ...(command.length > 0 ? { command: command.join(' ') } : {}),
       ...(hasTerminal && terminal
         ? { terminal: { columns: terminal.columns, rows: terminal.rows } }

@@ -49,7 +49,7 @@ export function openTerminalShell(
   options: HeadlessShellOptions,
   screen: TerminalScreen,
 ): TerminalShell {
-  const { computer, files, variables } = options
+  const { computer, files, variables, guesses } = options
   const { processes } = computer
   const terminal: TerminalLine = new TerminalLine(
     (bytes) => screen.show(bytes),
@@ -79,6 +79,7 @@ export function openTerminalShell(
       variables,
       args: ['-bash'],
       parent: 1,
+      isTyped: !guesses,
       input: terminal,
       output: terminal,
       errors: terminal,

@@ -10,7 +10,7 @@ import { userTools } from '../../cli/workstation/user-tools'
 import { createWorkstation, home, owner } from '../../cli/workstation/workstation'
 import type { Connection, HiddenReason } from '../../client/connection'
 import type { ApiRequest } from '../../client/request'
-import type { LabCommand, TypedLineResult } from '../../lab/commands/commands'
+import type { LabCommand, TypedLine, TypedLineResult } from '../../lab/commands/commands'
 import type { DirectoryFile } from '../../lab/inspections/charts'
 import type {
   CarryOver,
@@ -103,9 +103,9 @@ export class Laptop {
     })
   }
 
-  type(session: string, line: string): Future<TypedLineResult> {
+  type(line: TypedLine): Future<TypedLineResult> {
     this.#hiddenReason = undefined
-    return this.#shells.type(session, line)
+    return this.#shells.type(line)
   }
 
   closeShell(session: string): void {
@@ -205,11 +205,14 @@ export class Laptop {
   }
 
   /** Opens an interactive shell on a terminal. */
-  open({ query }: Pick<ApiRequest, 'query'>, onFrame: OnFrame): Connection {
+  open({ query, guesses }: Pick<ApiRequest, 'query' | 'guesses'>, onFrame: OnFrame): Connection {
     onFrame({ type: 'open' })
     const commands = this.#lab.actions.terminalCommands
     const request = { name: query?.shell ?? '', resumes: query?.resume === 'true', commands }
-    const terminal = this.#shells.open({ ...request, directory: query?.directory }, onFrame)
+    const terminal = this.#shells.open(
+      { ...request, directory: query?.directory, guesses },
+      onFrame,
+    )
     return {
       send: (input) => {
         if (input.type === 'bytes') this.#hiddenReason = input.hiddenReason
@@ -236,7 +239,7 @@ export class Laptop {
       onFrame(exitFrame(1))
       return { send: () => {} }
     }
-    return this.#shells.run(request.command ?? [], onFrame)
+    return this.#shells.run(request, onFrame)
   }
 
   /** Returns root's session on a running machine of an exam cluster, for the console or for sshd. */

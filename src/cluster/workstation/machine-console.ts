@@ -1,5 +1,6 @@
 import type { Connection } from '../../client/connection'
-import type { TypedLineResult } from '../../lab/commands/commands'
+import type { ApiRequest } from '../../client/request'
+import type { TypedLine, TypedLineResult } from '../../lab/commands/commands'
 import type { Machine } from '../../sim/machine'
 import type { ProcessEnv } from '../../sim/process'
 import { Future, type Task, wait } from '../../sim/task'
@@ -61,13 +62,13 @@ export class MachineConsole {
     return undefined
   }
 
-  type(session: string, line: string): Future<TypedLineResult> {
-    return this.#env.spawn(this.#type(session, line))
+  type(line: TypedLine): Future<TypedLineResult> {
+    return this.#env.spawn(this.#type(line))
   }
 
-  *#type(session: string, line: string): Task<TypedLineResult> {
+  *#type(line: TypedLine): Task<TypedLineResult> {
     const { shells, notice } = yield* this.#connect()
-    const result = yield* wait(shells.type(session, line))
+    const result = yield* wait(shells.type(line))
     return { ...result, stderr: notice + result.stderr }
   }
 
@@ -91,7 +92,7 @@ export class MachineConsole {
   }
 
   /** Runs a single program. It fails unless the machine is running, because its files are there. */
-  run(command: readonly string[], onFrame: OnFrame): Connection {
+  run(request: ApiRequest, onFrame: OnFrame): Connection {
     const { id, power } = this.#options.machine
     const fail = () => {
       const bytes = `error: ${id} isn't running. Try again when it is powered on.\n`
@@ -103,7 +104,7 @@ export class MachineConsole {
       return { send: () => {} }
     }
     const { shells, ended } = this.#logIn()
-    const program = shells.run(command, onFrame)
+    const program = shells.run(request, onFrame)
     ended.onDone(() => program.isWaiting?.() || fail())
     return {
       send: (input) => ended.done || program.send(input),

@@ -3,7 +3,8 @@ import { startProgram } from '../../cli/workstation/single-program'
 import { terminalLog } from '../../cli/workstation/terminal-log'
 import { openTerminalShell, type TerminalShell } from '../../cli/workstation/terminal-shell'
 import type { Connection, ConnectionFrame } from '../../client/connection'
-import type { TypedLineResult } from '../../lab/commands/commands'
+import type { ApiRequest } from '../../client/request'
+import type { TypedLine, TypedLineResult } from '../../lab/commands/commands'
 import type { CompletionInspection, TerminalCommand } from '../../lab/inspections/inspection'
 import { OutputBatcher } from '../../node/kubelet/server/output-batcher'
 import type { ActionId } from '../../sim/actions'
@@ -26,7 +27,7 @@ export interface Login {
   readonly variables: { readonly HOME: string; readonly USER: string; readonly PS1?: string }
 }
 
-export interface TerminalRequest {
+export interface TerminalRequest extends Pick<ApiRequest, 'guesses'> {
   /** Identifies the shell in completion requests. May be empty. */
   readonly name: string
   /** Whether it takes the directory and exported variables of the shell that was typed into last. */
@@ -62,10 +63,10 @@ export class Shells {
     this.#login = login
   }
 
-  type(session: string, line: string): Future<TypedLineResult> {
+  type({ session, line, guesses }: TypedLine): Future<TypedLineResult> {
     const shell = this.#shells.get(session) ?? new HeadlessShell(this.#options('dumb'))
     this.#shells.set(session, shell)
-    const result = shell.type(line)
+    const result = shell.type(line, guesses)
     if (line.includes('\x03')) this.#login.env.spawn(shell.deliverInterrupts())
     return result
   }
@@ -92,7 +93,10 @@ export class Shells {
   }
 
   /** Opens an interactive shell on a terminal. */
-  open({ name, resumes, directory, commands }: TerminalRequest, onFrame: OnFrame): Connection {
+  open(
+    { name, resumes, directory, commands, guesses }: TerminalRequest,
+    onFrame: OnFrame,
+  ): Connection {
     const outputs = new OutputBatcher(this.#env, onFrame)
     const options = this.#options('xterm-256color')
     const { computer, user, variables } = this.#login
@@ -101,7 +105,7 @@ export class Shells {
       options.files.list(start).ok && { files: computer.files.for(user, start) }
     const inherited = resumes ? this.#resumed(options) : options
     const shell = openTerminalShell(
-      { ...inherited, ...moved },
+      { ...inherited, ...moved, guesses },
       {
         log: terminalLog(commands, () => this.#env.clock.monotonic()),
         show: (bytes) => outputs.write(1, bytes),
@@ -156,7 +160,7 @@ export class Shells {
   /**
    * Runs a single program without a terminal, and streams its output and exit code to the caller.
    */
-  run(command: readonly string[], onFrame: OnFrame): Connection {
+  run({ command = [], guesses }: ApiRequest, onFrame: OnFrame): Connection {
     const outputs = new OutputBatcher(this.#env, onFrame)
     this.#login.computer.onCommandLine?.(command.join(' ').replace(/^bash -c /, ''))
     const action = this.#env.causes.currentAction
@@ -165,7 +169,7 @@ export class Shells {
       outputs.flush()
       onFrame(exitFrame(code, action?.id))
     }
-    const program = startProgram(this.#options('dumb'), command, {
+    const program = startProgram({ ...this.#options('dumb'), guesses }, command, {
       write: (channel, bytes) => outputs.write(channel, bytes),
       onOutcome: (outcome) => onFrame({ type: 'outcome', outcome }),
       onEnd,

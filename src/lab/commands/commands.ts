@@ -135,6 +135,8 @@ export type LabCommand =
       readonly within?: string
       /** If true, also succeeds, without `typed`, as soon as the lesson's current step is done. */
       readonly endsWithStep?: boolean
+      /** If true, a program that isn't simulated counts as a success, as in a pod's own script. */
+      readonly guesses?: boolean
     }
   /** Runs the simulation until the session's latest line has ended, or fails after `within`. */
   | { readonly type: 'awaitLine'; readonly session: string; readonly within: string }

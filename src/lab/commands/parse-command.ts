@@ -189,6 +189,7 @@ export const checksByType: { readonly [type in LabCommand['type']]: Checks } = {
     machine: optional(nonEmptyString),
     within: optional(duration),
     endsWithStep: optional(boolean),
+    guesses: optional(boolean),
   },
   awaitLine: { session: nonEmptyString, within: duration },
   closeShell: { session: nonEmptyString },

@@ -4,6 +4,7 @@ import type { ApiRequest } from '../../client/request'
 import { isPlainObject } from '../../std/plain-object'
 import {
   anything,
+  boolean,
   bytes,
   type Check,
   type Checks,
@@ -56,6 +57,7 @@ const requestChecks: Checks & { readonly [field in Exclude<keyof ApiRequest, 'pr
     impersonate: optional(impersonation),
     isInput: optional((value) => (value === true ? undefined : 'must be true')),
     action: actionMark,
+    guesses: optional(boolean),
   }
 
 const channel = count

@@ -63,6 +63,7 @@ export const outcomeChecks: Checks = {
       pending,
       setup: optional(listOf(command)),
       stepsDone: optional(listOf(count)),
+      failsUnsimulated: optional(boolean),
     }),
   ),
 }

@@ -46,6 +46,11 @@ export interface FinalState {
   readonly stepsDone?: readonly number[] | undefined
   /** Undefined if there are none, in a run file, and in a run of version 1.4 or earlier. */
   readonly unread?: UnreadTexts | undefined
+  /**
+   * Whether a typed command failed if its program wasn't simulated. Undefined in a run of version 1.5
+   * or earlier, where it succeeded.
+   */
+  readonly failsUnsimulated?: boolean | undefined
 }
 
 /** Where a run has texts of the user's tabs that no command and no check has read. */

@@ -40,7 +40,7 @@ export function specForStart(start: Start, seed: number): ClusterSpec {
 function planStart({ moves }: Start): readonly PlannedCommand[] {
   const within = formatDuration(startCommandTimeout)
   return planMoves(moves, startSession).map(({ command, line }) => ({
-    command: command.type === 'typeLine' ? { ...command, within } : command,
+    command: command.type === 'typeLine' ? { ...command, within, guesses: true } : command,
     line,
   }))
 }

@@ -490,6 +490,7 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
     )
     if (!process) return { ok: false, why: `fork/exec: ${forkError}` }
     process.isFromExec = true
+    process.isTyped = !request.guesses
     streams.setForeground(process.pid)
     return { ok: true, process, streams }
   }
@@ -508,7 +509,8 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
    * Runs a command without stdin, and resolves with its exit code and output. The CRI's `ExecSync`.
    */
   exec(command: readonly string[], timeout: Micros): Future<ExecResult> {
-    const start = (sink: OutputSink) => this.startExec({ command, stdin: false, tty: false }, sink)
+    const start = (sink: OutputSink) =>
+      this.startExec({ command, stdin: false, tty: false, guesses: true }, sink)
     const { host, image } = this.#options
     const options = { clock: host.env.clock, timeout }
     if (image.isStandIn) return successfulExec()
@@ -544,7 +546,7 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
     return session
   }
 
-  attach(): StreamSession {
+  attach(guesses: boolean): StreamSession {
     this.#attached ??= new Set()
     const attached = this.#attached
     const session = new StreamSession(
@@ -552,6 +554,11 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
       () => {
         attached.delete(session)
         if (this.#options.config.stdinOnce) this.#streams?.closeInput()
+      },
+      () => {
+        // The container's own shell runs typed commands from here on, as after `kubectl run -it`.
+        for (const process of this.loadedProcesses)
+          if (process.input === this.#streams?.input) process.isTyped = !guesses
       },
     )
     attached.add(session)

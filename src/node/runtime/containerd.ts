@@ -430,9 +430,9 @@ export class Containerd implements Process, Cri {
     return `rpc error: code = Unknown desc = failed to exec in container: ${reason}`
   }
 
-  openAttach(id: string): CriResult<ExecSession> {
+  openAttach(id: string, guesses = false): CriResult<ExecSession> {
     const running = this.#running(id)
-    if (running) return success(running.attach())
+    if (running) return success(running.attach(guesses))
     return failure(`rpc error: code = Unknown desc = failed to attach to container: ${notRunning}`)
   }
 

@@ -269,6 +269,8 @@ export interface ExecRequest {
   /** Whether the client provides stdin. Otherwise the command reads EOF immediately. */
   readonly stdin: boolean
   readonly tty: boolean
+  /** Whether a program that isn't simulated counts as a success, because the user didn't type it. */
+  readonly guesses?: boolean | undefined
 }
 
 /** The client's handle on an exec or attach session in a container. */
@@ -437,7 +439,7 @@ export interface Cri {
    * Attaches to the streams of the container's init process. The session ends with the process, but
    * closing the session doesn't kill it.
    */
-  openAttach(id: string): CriResult<ExecSession>
+  openAttach(id: string, guesses?: boolean): CriResult<ExecSession>
   /**
    * Returns the service that listens on a sandbox's port, for port forwarding and gRPC probes.
    * Undefined if nothing listens.

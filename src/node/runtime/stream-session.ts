@@ -180,12 +180,18 @@ export class StreamSession implements ExecSession {
   readonly exited = new Future<number>()
   readonly #streams: () => AttachableStreams | undefined
   readonly #onDisconnect: () => void
+  readonly #onInput: (() => void) | undefined
   #listener: OutputListener | undefined
   #buffered: [StreamName, Bytes][] = []
 
-  constructor(streams: () => AttachableStreams | undefined, onDisconnect: () => void) {
+  constructor(
+    streams: () => AttachableStreams | undefined,
+    onDisconnect: () => void,
+    onInput?: () => void,
+  ) {
     this.#streams = streams
     this.#onDisconnect = onDisconnect
+    this.#onInput = onInput
   }
 
   get onOutput(): OutputListener | undefined {
@@ -204,6 +210,7 @@ export class StreamSession implements ExecSession {
   }
 
   write(bytes: Bytes): void {
+    this.#onInput?.()
     this.#streams()?.write(bytes)
   }
 

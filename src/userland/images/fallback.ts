@@ -13,6 +13,7 @@ import { assumedGap, printGap, skippedGap } from './servers/gaps'
 import { timeUntilStart, withCalls } from './stand-ins/calls'
 import { guess } from './stand-ins/guess'
 import { guessedPorts, guessedService } from './stand-ins/guessed-service'
+import { refuseTyped } from './stand-ins/typed-command'
 
 /** How long a guessed command runs, so that a loop around it doesn't spin. */
 const commandTime = millis(20)
@@ -225,6 +226,7 @@ export class ImageFallback implements Fallback {
   }
 
   *#runCommand(process: Process): Task<number> {
+    if (process.isTyped) return yield* refuseTyped(process)
     this.missCount++
     if ((this.isPartial || this.#context.image.built) && this.#isPartOfScript(process)) {
       if (!this.#scriptGuess) this.#openPorts(process)

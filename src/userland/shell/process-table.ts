@@ -11,6 +11,8 @@ export interface ProcessStartOptions extends ProcessImage {
   readonly group?: number
   /** The signals that the process ignores from the start. */
   readonly ignored?: readonly Signal[]
+  /** By default, a process is typed if its parent is. */
+  readonly isTyped?: boolean
 }
 
 /** The most processes at once, like a cgroup's `pids.max`. */
@@ -133,8 +135,10 @@ export class ProcessTable {
       return undefined
     }
     const process = new RunningProcess(this.#computer, this.pidNamespace.next(), start)
-    process.namespaces = this.find(process.parent)?.namespaces
-    process.isFromExec = this.find(process.parent)?.isFromExec ?? false
+    const parent = this.find(process.parent)
+    process.namespaces = parent?.namespaces
+    process.isFromExec = parent?.isFromExec ?? false
+    process.isTyped = start.isTyped ?? parent?.isTyped ?? false
     process.parent ||= this.pidNamespace.outerParent
     this.#processes.set(process.pid, process)
     if (process.pid === 1) this.pidNamespace.owner = this.#computer

@@ -214,6 +214,11 @@ export interface Process {
   /** Set by `nsenter`, and inherited by children. Undefined for the namespaces of `computer`. */
   namespaces?: Namespaces | undefined
   /**
+   * Whether it runs for a command that the user typed. A program that isn't simulated then fails,
+   * instead of being guessed. Children inherit it, and `ssh` and `kubectl exec` pass it on.
+   */
+  readonly isTyped: boolean
+  /**
    * Ends the process from outside its task, such as from a signal handler or a response callback.
    */
   exit(code: number): void

@@ -1,6 +1,7 @@
 import { Future, type Task, type Waiter, wait } from '../../sim/task'
 import { type Micros, micros, millis } from '../../sim/time'
 import { type Bytes, bytesOf } from '../../std/bytes'
+import { guessVariable } from '../../std/gap'
 import { errorText } from '../files/errno'
 import type { UserFiles } from '../files/file-system'
 import { newWork, type Work } from './cpu/cgroup'
@@ -45,6 +46,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
   readonly terminal: Terminal | undefined
   readonly computer: Computer
   namespaces: Namespaces | undefined
+  isTyped = false
   readonly startedAt: Micros
   /**
    * Resolves with the exit code, which is 128 plus the signal's number if a signal ended the
@@ -220,6 +222,7 @@ export class RunningProcess implements Process, Waiter<unknown> {
    * task.
    */
   #launch(): Task<number> {
+    if (this.isTyped && this.#image.variables.has(guessVariable)) this.isTyped = false
     if (!this.#image.isFork) this.#record()
     return this.guard(() => this.#image.program(this)) ?? wait(new Future<number>())
   }

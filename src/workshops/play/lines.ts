@@ -1,4 +1,5 @@
 // Runs lines in shells without a terminal. They are inputs of the run, so they survive a reload.
+import type { TypedLine } from '../../lab/commands/commands'
 import type { GapsInspection } from '../../lab/inspections/gaps'
 import type { LineOutcome, LinesInspection } from '../../lab/inspections/lines'
 import type { LabChannel } from '../../lab/lab'
@@ -31,13 +32,10 @@ export interface StartedLine {
 }
 
 /** Starts a line in the shell `session`, which must be idle. */
-export async function startLine(
-  lab: LabChannel,
-  session: string,
-  line: string,
-): Promise<StartedLine> {
+export async function startLine(lab: LabChannel, typed: TypedLine): Promise<StartedLine> {
+  const { session, line } = typed
   const { lastId } = await readLines(lab)
-  await lab.command([{ type: 'typeLine', session, line, within: '10ms' }])
+  await lab.command([{ type: 'typeLine', ...typed, within: '10ms' }])
   return {
     async wait(within) {
       const [result] = await lab.command([{ type: 'awaitLine', session, within }])
@@ -57,7 +55,7 @@ let sessionCount = 0
 export async function runLine(lab: LabChannel, line: string): Promise<LineOutcome> {
   // A reload resets the count, and may have left an earlier session busy.
   const { lastId } = await readLines(lab)
-  const started = await startLine(lab, `workshop-${lastId}-${++sessionCount}`, line)
+  const started = await startLine(lab, { session: `workshop-${lastId}-${++sessionCount}`, line })
   const outcome = await started.wait(`${lineMinutesMax}m`)
   await started.stop()
   return outcome

@@ -2,6 +2,7 @@
 import type { LineOutcome } from '../../lab/inspections/lines'
 import type { LabChannel } from '../../lab/lab'
 import type { GapEntry } from '../../sim/gap-record'
+import { guessVariable } from '../../std/gap'
 import { readTextOrNone } from '../format/files'
 import type { Workshop } from '../format/workshop'
 import { shellWord } from './install'
@@ -27,12 +28,13 @@ export const startScript = (
   lab: LabChannel,
   line: string,
   key: string | number,
-): Promise<StartedLine> => startLine(lab, `workshop-script-${key}`, line)
+): Promise<StartedLine> =>
+  startLine(lab, { session: `workshop-script-${key}`, line, guesses: true })
 
 /** Killercoda types this script, so its variables stay. One that could end the shell gets its own. */
 export function foregroundLine(workshop: Workshop, path: string): string {
   const mayExit = /\bexit\b|\bset +-\w*[eux]/.test(readTextOrNone(workshop, path))
-  return `${mayExit ? 'bash' : 'source'} ${shellWord(workshop, path)}`
+  return `${guessVariable}=1 ${mayExit ? 'bash' : 'source'} ${shellWord(workshop, path)}`
 }
 
 /** Runs a step's `verify`. One whose result rests on a gap neither passes nor fails. */

@@ -126,7 +126,7 @@ const exec: Command = {
     const { id } = findById(containersOf(cri), prefix, 'container')
     if (command.length === 0) throw new CliFailure('please specify a command to execute')
     const [stdin, tty] = [options.has('i'), options.has('t')]
-    const opened = cri.openExec(id, { command, stdin, tty })
+    const opened = cri.openExec(id, { command, stdin, tty, guesses: !process.isTyped })
     const context = `execing command in container ${prefix}`
     if (!opened.ok) throw new CliFailure(`${context}: ${opened.error}`)
     const terminal = tty && stdin ? process.terminal : undefined

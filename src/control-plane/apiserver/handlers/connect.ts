@@ -96,7 +96,7 @@ export function* connectToPod(
 /** Resolves the address of the pod's kubelet and builds the request to send to it. */
 function* resolveTarget(backend: Backend, request: ResourceRequest): Task<Parsed<KubeletTarget>> {
   const { info, query } = request
-  const { command } = request.request
+  const { command, guesses } = request.request
   const options = ['stdin', 'stdout', 'stderr', 'tty'].filter((name) => isTrue(query[name]))
   const admitted = yield* admitConnect(backend, request)
   if (!admitted.ok) return admitted
@@ -122,6 +122,7 @@ function* resolveTarget(backend: Backend, request: ResourceRequest): Task<Parsed
     path,
     query: Object.fromEntries(options.map((option) => [kubeletParameters[option], '1'])),
     command,
+    guesses,
     certificate: backend.kubeletCertificate,
   }
   return { ok: true, value: { address: address.value, kubeletRequest } }

@@ -1,3 +1,4 @@
+import type { Outcome } from '../../../lab/runs/outcome'
 import { isSpeed, type RunHistory, type UntimedInput } from '../../../lab/runs/run'
 import { isPlainObject } from '../../../std/plain-object'
 import type { Player } from '../player'
@@ -28,7 +29,10 @@ export class AdaptedReplay {
   }
 
   /** `before` is awaited when an input is due, and may run the clock. */
-  async play(history: RunHistory, before?: (action: UntimedInput) => unknown): Promise<void> {
+  async play(
+    history: RunHistory & Pick<Outcome, 'state'>,
+    before?: (action: UntimedInput) => unknown,
+  ): Promise<void> {
     const player = this.#player
     const { sim } = player.cluster
     const inputs = joinTypedNames(history.inputs.filter((input) => !isDownload(input)))
@@ -44,10 +48,21 @@ export class AdaptedReplay {
       await this.catchUp.wait(pending ?? nothingPending, stored)
       delay += sim.now - due
       if (drawn) this.names.match(drawn, drawnValuesOf(player.cluster))
-      player.play(translate(stored, this.translator, (machine) => lastMention(machine) >= index))
+      const input = translate(stored, this.translator, (machine) => lastMention(machine) >= index)
+      player.play(history.state?.failsUnsimulated ? input : withGuesses(input))
     }
     await player.runFor(Math.max(0, history.time + delay - sim.now))
   }
+}
+
+/**
+ * Makes an input's commands succeed if their programs aren't simulated, as they did up to version
+ * 1.5. The journal keeps the mark, so that later replays do the same.
+ */
+function withGuesses(input: UntimedInput): UntimedInput {
+  if ('open' in input) return { ...input, open: { ...input.open, guesses: true } }
+  if (!('command' in input) || input.command.type !== 'typeLine') return input
+  return { ...input, command: { ...input.command, guesses: true } }
 }
 
 /** Returns a function that finds the index of the last input that mentions a machine, or -1. */

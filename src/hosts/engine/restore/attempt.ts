@@ -35,7 +35,7 @@ export async function replayAttempt(
     isSpeed(input) ? [] : { ...input, at: input.at + shift },
   )
   await replay.play(
-    { inputs, time: attempt.time + shift },
+    { inputs, time: attempt.time + shift, state: attempt.state },
     (next) => stepBegunBy(next) && awaitGoals(),
   )
 

@@ -33,7 +33,7 @@ export async function restore(
 
   await player.runFor(bootTimeout, () => cluster.ready() && cluster.hasAddOns())
   if (!hasBooted(past)) player.play({ command: { type: 'speed', speed: 0 } })
-  await replay.play({ inputs, time: past.time })
+  await replay.play({ inputs, time: past.time, state: target.state })
   await catchUp.wait(target.state?.pending ?? { objects: Number.POSITIVE_INFINITY, commands: 0 })
 
   const outcome = translator.translate(withoutIntactFiles(target, player))

@@ -57,7 +57,9 @@ export function serveStreamingRequest(
     return
   }
   const isExec = handler === 'exec'
-  const session = isExec ? cri.openExec(id, execRequestOf(request)) : cri.openAttach(id)
+  const session = isExec
+    ? cri.openExec(id, execRequestOf(request))
+    : cri.openAttach(id, request.guesses)
   send({ type: 'open' })
   const finish = (body: Status) => {
     send({ type: 'done', response: { status: 200, body } })
@@ -79,8 +81,8 @@ export function serveStreamingRequest(
 const runtimeDownMessage =
   'connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: connection refused"'
 
-function execRequestOf({ command = [], query }: KubeletRequest) {
-  return { command, stdin: query.input !== undefined, tty: query.tty !== undefined }
+function execRequestOf({ command = [], query, guesses }: KubeletRequest) {
+  return { command, stdin: query.input !== undefined, tty: query.tty !== undefined, guesses }
 }
 
 function pipeStreams(

@@ -9,6 +9,7 @@ import type { Process } from '../../shell/process'
 import { packageVersion } from '../packages/contents'
 import { addExecutable, ownPath, recordLibrary } from '../packages/install'
 import { guess } from '../stand-ins/guess'
+import { refuseTyped } from '../stand-ins/typed-command'
 import { serveScript } from './script-server'
 
 /** The default port of each Python web server. */
@@ -50,6 +51,7 @@ export function* pip(process: Process, args = process.args.slice(1)): Task<numbe
   const isRead = names.length === requirements.length && !rest.includes('--target')
   if (!computer.declared && (verb === 'install' ? !isRead : verb === 'wheel')) yield* guess(process)
   if (verb !== 'install') {
+    if (process.isTyped) return yield* refuseTyped(process)
     yield* reportGap(process, ignoredGap('program', `pip ${verb}`))
     return 0
   }

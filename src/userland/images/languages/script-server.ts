@@ -3,11 +3,12 @@ import { guessedGap } from '../../../std/gap'
 import type { HttpRequest } from '../../net/network'
 import type { Process } from '../../shell/process'
 import { bindsLoopback } from '../servers/bind-options'
-import { printGap, skippedGap } from '../servers/gaps'
+import { skippedGap } from '../servers/gaps'
 import { pathOf, sniffTextType, textResponse } from '../servers/http'
 import { Server, simulateStartup } from '../servers/server'
 import { guess, runUnknownProgram } from '../stand-ins/guess'
 import { describedProgramName, guessedResponse } from '../stand-ins/guessed-service'
+import { skipWork } from '../stand-ins/typed-command'
 import { listenAddressOf } from './listen-call'
 import { literalRoutesOf } from './routes'
 
@@ -24,10 +25,11 @@ export function* serveScript(process: Process, source: string, explicitPort = 0)
   if (computer.program(describedProgramName)) return yield* guess(process)
   const line = args.join(' ')
   const [step] = preparation.exec(line) ?? []
-  if (step) {
-    yield* printGap(process, skippedGap('program', step, `${step} succeeds. It isn't simulated`))
-    return 0
-  }
+  if (step)
+    return yield* skipWork(
+      process,
+      skippedGap('program', step, `${step} succeeds. It isn't simulated`),
+    )
   const code = source.replace(/^[ \t]*(#.*|\/\/.*|\/\*[\s\S]*?\*\/)/gm, '')
   const unset = files.exists('.env') || /dotenv/i.test(code) ? undefined : ''
   // A server such as gunicorn imports the script, and so skips the script's own call.

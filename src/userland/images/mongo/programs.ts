@@ -14,6 +14,7 @@ import { Server, simulateStartup } from '../servers/server'
 import { isoTime } from '../servers/times'
 import { bindSocket, findEndpoint } from '../servers/unix-socket'
 import { listInitScripts, runShellScript } from '../sql/init-script'
+import { skipWork } from '../stand-ins/typed-command'
 import { type MongoResult, runMongoCommand, serverVersion } from './commands'
 import { parseConnectionString } from './connection-string'
 import { formatShellValue } from './documents'
@@ -243,16 +244,13 @@ export function* mongosh(process: Process): Task<number> {
       return false
     }
     if ('isUnknown' in reply) {
-      yield* printGap(
-        process,
-        skippedGap(
-          'operand',
-          'JavaScript in mongosh',
-          "this JavaScript succeeds. It isn't simulated",
-          'some of its JavaScript',
-        ),
+      const gap = skippedGap(
+        'operand',
+        'JavaScript in mongosh',
+        "this JavaScript succeeds. It isn't simulated",
+        'some of its JavaScript',
       )
-      return true
+      return (yield* skipWork(process, gap)) === 0
     }
     yield* process.print('text' in reply ? reply.text : `${formatShellValue(reply.value)}\n`)
     return true

@@ -13,6 +13,7 @@ import {
   guessedResponse,
   placeholderReply,
 } from './guessed-service'
+import { refuseTyped } from './typed-command'
 
 const taskSeconds = 5
 const startMillis = 200
@@ -44,6 +45,7 @@ function isJavaOrDatabase({ args: [command = ''], variables }: Process, image: s
  * simulated. The arguments and variables of `command` give its bind address, unless its source does.
  */
 export function* guess(process: Process, command = process, isLoopbackOnly = false): Task<number> {
+  if (process.isTyped) return yield* refuseTyped(process)
   const { computer } = process
   const described = computer.program(describedProgramName)
   if (described) return yield* described(process)

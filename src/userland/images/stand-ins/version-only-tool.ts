@@ -17,7 +17,7 @@ export function versionOnlyTool(version: string, runsPrograms = false): Program 
       return 0
     }
     if (runsPrograms || process.computer.program(describedProgramName)) return yield* guess(process)
-    if (process.computer.fallback) return yield* runUnknownProgram(process)
+    if (process.computer.fallback || process.isTyped) return yield* runUnknownProgram(process)
     const gap = ignoredGap('program', process.args[0]?.split('/').at(-1) ?? '')
     yield* process.errors.write(`${process.computer.recordGap({ ...gap, handling: 'refused' })}\n`)
     return 0

@@ -43,6 +43,10 @@ export class Applet implements Process {
     return this.#shell.files
   }
 
+  get isTyped(): boolean {
+    return this.#shell.process.isTyped
+  }
+
   get terminal(): Terminal | undefined {
     return this.#shell.process.terminal
   }

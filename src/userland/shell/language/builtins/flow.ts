@@ -100,7 +100,9 @@ function* source(...[shell, process]: Parameters<Builtin>) {
     : shell.files.read(found)
   if (!content.ok) {
     const { fallback } = shell.process.computer
-    if (content.error === 'ENOENT' && fallback?.noteMissingFile(absolute(shell.files.cwd, found))) {
+    const mayExist =
+      content.error === 'ENOENT' && fallback?.noteMissingFile(absolute(shell.files.cwd, found))
+    if (mayExist && !process.isTyped) {
       const gap = guessedGap('program', path, `guessing that this image has ${path}. Skipping it.`)
       yield* shell.printError(`kubarium: ${process.computer.recordGap(gap)}\n`)
       return 0
