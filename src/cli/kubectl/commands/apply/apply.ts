@@ -50,6 +50,8 @@ export const apply: Command = {
       if (!printsObjects) yield* printer.print(object, operation)
       return { operation, after: object, ...(before ? { before } : {}) }
     })
+    // After any error, kubectl skips its post-processor, which prints the objects and prunes.
+    if (call.deferredFailures.length > 0) return
     const [first] = results
     if (printsObjects && first) yield* printer.print(results.length > 1 ? listOf(results) : first)
     if (flags.is('prune')) yield* prune(call, writer, { targets, results, propagationPolicy })
