@@ -10,7 +10,10 @@ import type { ClusterSpec } from '../../lab/spec/spec'
 import type { NameHop } from '../../lab/traffic/hops'
 import type { PublicAddresses } from '../../node/network/public-addresses'
 import type { Simulation } from '../../sim/simulation'
+import type { ParsedUrl } from '../../userland/net/url'
 import { newestMember } from '../etcd-members'
+
+const nodePortMin = 30_000
 
 /** Lists all objects of a resource, directly from etcd. */
 type ListObjects = <T extends KubeObject>(ref: ResourceRef<T>) => readonly T[]
@@ -71,14 +74,28 @@ export class IngressHostResolver {
     if (member.revision !== this.#revision) this.#hostCache.clear()
     this.#revision = member.revision
     if (this.#hostCache.has(host)) return this.#hostCache.get(host)
-    const found = findIngressHost(host, ({ group, resource }) => {
-      return member.peek(storagePrefix(group, resource)).map(({ value }) => value as never)
-    })
+    const found = findIngressHost(host, this.#list)
     // A load balancer may have a DNS name instead of an address, for which the host is a CNAME.
     const address = found?.address && this.address(found.address)
     const resolved = address ? { ...found, address } : found
     this.#hostCache.set(host, resolved)
     return resolved
+  }
+
+  /** Returns the port at which the address of `found` serves a URL: the URL's own one, if it may. */
+  portFor({ gate, address = '' }: IngressHost, { scheme, port }: ParsedUrl): number {
+    // A port mapping or a node port may lead to the controller.
+    const isNodePort = port >= nodePortMin && this.#sim.machine(address) !== undefined
+    if (isNodePort || address === '127.0.0.1') return port
+    const gateway = this.#list<Gateway>(GATEWAYS).find((one) => gate === `Gateway ${keyOf(one)}`)
+    if (!gateway) return scheme === 'https' ? 443 : 80
+    const listeners = gateway.spec.listeners.filter((one) => one.protocol === scheme.toUpperCase())
+    return (listeners.find((one) => one.port === port) ?? listeners[0])?.port ?? port
+  }
+
+  readonly #list: ListObjects = ({ group, resource }) => {
+    const stored = newestMember(this.#sim, this.#spec)?.peek(storagePrefix(group, resource)) ?? []
+    return stored.map(({ value }) => value as never)
   }
 }
 

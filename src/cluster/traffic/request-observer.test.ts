@@ -148,6 +148,15 @@ describe('the requests of a shop', () => {
     })
   })
 
+  it("reach a host below localhost, at another port, with curl's advice", () => {
+    run(c, 'kubectl create ingress echo --class=nginx --rule=echo.localhost/*=typo:80')
+    c.advance(minutes(1))
+    const line = 'curl -k https://echo.localhost:8443/ping'
+    const output = run(c, line)
+    expect(output).toContain('Failed to connect to echo.localhost port 8443')
+    expect(run(c, `${line} ${/--connect-to \S+:443/.exec(output)}`)).toContain('503')
+  })
+
   it('name the route of a Gateway, whose mirrored copy fails on its own', () => {
     c.apply(`
 apiVersion: gateway.networking.k8s.io/v1

@@ -265,8 +265,7 @@ export class Laptop {
       docker: this.#docker,
       help,
       open: (process) => this.browser.open(process, process.args.slice(1)),
-      adviceForHost: (url, program) =>
-        hostAdvice(url, program, trafficDeps.ingressHosts.find(url.host)),
+      adviceForHost: (url, program) => hostAdvice(url, program, trafficDeps.ingressHosts),
       download: (url, exited) => recordFailure(env, url, this.downloads.request(url, exited)),
     })
     return { ...tools, commands: commandLog }

@@ -108,7 +108,9 @@ function* connect(
     parseTimeout(options.value('connect-timeout')) ?? tcpConnectTimeout,
     parseTimeout(options.value('max-time')) ?? noLimit,
   )
-  const found = yield* wait(network.resolve(host, connectTimeout))
+  // curl asks no resolver for a name below localhost (RFC 6761).
+  const isLocal = /\.localhost\.?$/i.test(host)
+  const found = yield* wait(network.resolve(isLocal ? 'localhost' : host, connectTimeout))
   if (host === to.host) yield* reportNoInternet(process, to, found)
   const addresses = found.ok ? found.value : []
   const [ipv6, ipv4] = [6, 4].map((family) =>
@@ -140,6 +142,7 @@ function* connect(
       session,
       `* connect to ${address} port ${port} from ${localAddressFor(network, address)} port 43210 failed: ${errorMessages[connected.fault]}\n* ${error.text}\n* closing connection #0\n`,
     )
+    if (isLocal) yield* printHostAdvice(process, to, 'curl')
     return error
   }
   yield* printVerbose(session, `* Connected to ${to.host} (${address}) port ${port}\n`)
