@@ -1,7 +1,7 @@
 // Finds the rules of a route that are valid, but lead no ordinary request to a Service.
 
 import type { HTTPRoute } from '../../../api/generated/gateway-v1'
-import type { Ingress } from '../../../api/generated/networking-v1'
+import type { Ingress, IngressClass } from '../../../api/generated/networking-v1'
 import type { Verdict } from '../../../lab/diagnosis/diagnosis'
 import type { DiagnosisContext } from '../context'
 import { fieldSource, remark } from '../verdict'
@@ -37,9 +37,9 @@ export function ingressRemark(context: DiagnosisContext, ingress: Ingress): Verd
       return remark({ type: 'noPaths', host, stray }, source)
     }
     for (const [at, { path = '', pathType }] of (http?.paths ?? []).entries()) {
-      // A real cluster's controller may have wildcards, as those of AWS and Google do.
-      const isLiteral = pathType !== 'ImplementationSpecific' || context.machinery
-      if (!isLiteral || !/[*(]/.test(path)) continue
+      if (!/[*(]/.test(path)) continue
+      // Another controller may have wildcards, as those of AWS and Google do.
+      if (pathType === 'ImplementationSpecific' && !isForSimulatedNginx(context, ingress)) continue
       if (sharing().some((one) => hasAnnotation(one, regexAnnotation))) continue
       const prefix = prefixOf(path)
       const fix = prefix
@@ -50,6 +50,20 @@ export function ingressRemark(context: DiagnosisContext, ingress: Ingress): Verd
     }
   }
   return undefined
+}
+
+function isForSimulatedNginx(
+  { objects, machinery }: DiagnosisContext,
+  { spec, metadata }: Ingress,
+): boolean {
+  if (!machinery) return false
+  const name = spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class']
+  // Any controller of the cluster may serve an Ingress without a class.
+  const classes = objects
+    .list<IngressClass>('IngressClass')
+    .filter((one) => name === undefined || one.metadata.name === name)
+  if (classes.length === 0) return name === 'nginx'
+  return classes.every((one) => one.spec?.controller === 'k8s.io/ingress-nginx')
 }
 
 const servesHost = (ingress: Ingress, host: string): boolean =>
