@@ -15,7 +15,7 @@ import {
   type Verdict,
 } from './diagnosis'
 
-const guessNotice = "That is a guess, because the image's program isn't known."
+const guessNotice = "That is a guess, because Kubarium doesn't run the image's code."
 
 const oddValueText = ({ place, expected, count }: OddValue): string =>
   `${count} fields agree on ${expected}, so ${place} is probably the mistake.`
