@@ -189,6 +189,8 @@ describe('a scenario', () => {
     ['git clone https://github.com/ann/lab && test -s lab/a.md', 'ok'],
     [download.replace('other/main/a', 'lab/main/a.md'), 'ok'],
     [download, 'needs-download'],
+    ['kubectl exec py -- gcc a.c', 'not-simulated'],
+    ['test -f compiled', 'ok'],
     ['echo error: early; seq 5; false', 'failed'],
   ] as const
   let report: WorkshopReport
@@ -209,7 +211,7 @@ describe('a scenario', () => {
       '0.md': '```yaml\napiVersion: v1\nkind: Namespace\nmetadata:\n  name: shop\n```',
       'assets/greet': '\ufeff#!/bin/sh\r\ntrue\r\n',
       'b.sh': 'kubectl run py --image python -- sleep 1d; until [ -f go ]; do sleep 1; done',
-      'f.sh': `greet && touch go; ${download}`,
+      'f.sh': `greet && touch go; sleep 60; kubectl exec py -- gcc a.c 2>/dev/null && touch compiled; ${download}`,
       'a.md': page(...commands.map(([command]) => command)),
     })
     report = JSON.parse((await check(folder, '.', '--json')).stdout)
@@ -218,7 +220,11 @@ describe('a scenario', () => {
   it('copies its assets, and then runs both scripts side by side', () => {
     expect(report.scripts).toMatchObject([
       { file: 'b.sh', verdict: 'ok' },
-      { file: 'f.sh', verdict: 'needs-download', gaps: [{ name: download.slice(8) }] },
+      {
+        file: 'f.sh',
+        verdict: 'needs-download',
+        gaps: [{ name: 'gcc' }, { name: download.slice(8) }],
+      },
     ])
   })
 

@@ -389,7 +389,7 @@ describe('the guess is marked', () => {
   })
 
   it.each([
-    ['vault-cli status', 0, "guessing that vault-cli succeeds. It isn't simulated"],
+    ['vault-cli status', 126, "this use of vault-cli isn't simulated, so it didn't run"],
     [
       'curl -s localhost:8200/v1/sys/health',
       0,
