@@ -58,7 +58,7 @@ const wrong = {
 
 describe('an app that is built from a Dockerfile', () => {
   const c = scenario({ seed: 5, masters: 1, workers: 1 })
-  const { run } = typistAt(c)
+  const { run, runFailing } = typistAt(c)
   let diagnosis: readonly string[] = []
   const linesOf = (name: string) =>
     diagnosis.filter((line) => line.includes(`/${name} `)).join('\n')
@@ -111,9 +111,31 @@ describe('an app that is built from a Dockerfile', () => {
     expect(run('kubectl exec site -- curl -s localhost')).toBe('[the result of json_encode]')
   })
 
-  it('lets a script that checks its server succeed', () => {
-    expect(run('kubectl exec deploy/flask -- python -c "check()" && echo passed')).toContain(
-      'passed',
+  it.each([
+    'kubectl exec deploy/flask -- python -c "check()"',
+    'kubectl exec deploy/flask -- python manage.py migrate',
+    'kubectl exec deploy/jar -- java -jar other.jar',
+    'echo "pip list" | kubectl exec -i deploy/flask -- sh',
+    'echo "python -c \'check()\'" | kubectl run shell -i --restart=Never --image=flask:1 -- sh',
+    'ssh worker-1 \'crictl exec $(crictl ps -q --name flask) python -c "check()"\'',
+  ])('fails the typed command %s', (line) => {
+    expect(runFailing(line)).toContain("isn't simulated, so it didn't run")
+  })
+
+  it('lets such a command succeed with KUBARIUM_GUESS, also over ssh', () => {
+    const line = 'ssh worker-1 \'crictl exec $(crictl ps -q --name flask) python -c "check()"\''
+    expect(run(`KUBARIUM_GUESS=1 ${line} 2>&1`)).toContain('guessing that python succeeds')
+  })
+
+  it('passes all probes, and warns of the one whose path has no route', () => {
+    c.apply(`{apiVersion: v1, kind: Pod, metadata: {name: probed}, spec: {containers: [{
+      name: a, image: "flask:1", ports: [{name: web, containerPort: 8000}],
+      startupProbe: {exec: {command: [python, -c, "check()"]}, initialDelaySeconds: 5},
+      livenessProbe: {httpGet: {path: "/?full", port: 8000}},
+      readinessProbe: {httpGet: {path: /healthz, port: web}}}]}}`)
+    c.advance(minutes(1))
+    expect(run('lab diagnose')).toMatch(
+      /pod.probed +ok.*readiness probe of probed asks for .healthz, but its code has routes only for .\./,
     )
   })
 })

@@ -169,6 +169,7 @@ export function machineryOf(sources: MachinerySources, state: Machinery['state']
         port: socket.port,
         protocol: socket.protocol.toUpperCase(),
         isLoopbackOnly: isOnLoopback(socket),
+        routes: socket.routes,
       })),
     componentListens: (pod, port) =>
       sandboxOf(pod)?.containers.some(({ component }) => component?.listens(port)) === true,

@@ -74,6 +74,8 @@ export interface OpenPort {
   readonly port: number
   readonly protocol: string
   readonly isLoopbackOnly: boolean
+  /** All paths that the real program serves. Undefined unless its source shows them. */
+  readonly routes?: readonly string[] | undefined
 }
 
 export interface PolicyBlock {

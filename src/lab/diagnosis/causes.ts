@@ -8,6 +8,7 @@ import { machineCauses } from './machine-causes'
 import { referenceCauses } from './reference-causes'
 import { schedulingCauses } from './scheduling-causes'
 import { slownessCauses } from './slowness'
+import { standInCauses } from './stand-in-causes'
 import { storageCauses } from './storage-causes'
 import { curlyWord } from './wording'
 import { workloadCauses } from './workload-causes'
@@ -21,6 +22,7 @@ const causes = {
   ...containerCauses,
   ...referenceCauses,
   ...callCauses,
+  ...standInCauses,
   ...storageCauses,
 }
 

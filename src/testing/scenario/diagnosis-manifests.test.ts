@@ -115,6 +115,11 @@ const cases: readonly [name: string, manifest: string, ...notes: string[]][] = [
     'command:: && needs a shell',
   ],
   [
+    'pipe',
+    deployment('image: acme/app, command: [serve, -v, "|", tee, /log]'),
+    'command:: | needs a shell',
+  ],
+  [
     'newline',
     object('Secret', 'NAME', 'data: {DB_PASSWORD: cHcK}') +
       deployment('image: acme/app, envFrom: [{secretRef: {name: NAME}}]'),
@@ -133,6 +138,8 @@ const cases: readonly [name: string, manifest: string, ...notes: string[]][] = [
   ['dump-beside', store('image: redis', '/backups', '/db'), `mountPath: /db${isOffVolume}`],
   ['only-backups', store('image: redis', '/backups'), `volumeMounts:${isOffVolume}`],
 
+  ['delimiter', deployment('image: acme/app, command: [load, --delimiter, "|"]')],
+  ['delimiter-first', deployment('image: acme/app, command: [load, -d, "|", plants]')],
   ['blog-right', deployment(`image: wordpress, ${env('WORDPRESS_DB_HOST=redis:6379')}`)],
   ['blog-command', deployment('image: wordpress, command: [sleep, infinity]')],
   [

@@ -170,6 +170,8 @@ export interface PortService {
   readonly isPreemptible?: boolean
   /** Whether the server makes a stand-in's calls for each request. */
   readonly isStandIn?: boolean
+  /** All paths that the real program serves. Undefined unless its source shows them. */
+  readonly routes?: readonly string[] | undefined
   /** The HTTP requests after which the server closes a kept connection. Undefined for no limit. */
   readonly connectionRequestsMax?: number
   /** Returns how long the server keeps a dead client's connection. Undefined for Linux's default. */

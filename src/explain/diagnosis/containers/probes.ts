@@ -28,7 +28,10 @@ const resyncSeconds = 60
 export const isAbout = ({ spec }: PodContainer, { involvedObject }: Event): boolean =>
   involvedObject.fieldPath?.endsWith(`{${spec.name}}`) === true
 
-function portOf({ spec }: PodContainer, { httpGet, tcpSocket, grpc }: Probe): number | undefined {
+export function portOf(
+  { spec }: PodContainer,
+  { httpGet, tcpSocket, grpc }: Probe,
+): number | undefined {
   const { port } = httpGet ?? tcpSocket ?? grpc ?? {}
   return typeof port === 'string'
     ? spec.ports?.find(({ name }) => name === port)?.containerPort

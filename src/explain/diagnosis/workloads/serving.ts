@@ -12,7 +12,7 @@ import type { PodFinding } from '../pods/pods'
 import { worst } from '../verdict'
 import { overloadVerdict } from './overload'
 import { livenessRemark, podNamesRemark, rootPasswordRemark } from './remarks'
-import { hiddenPageRemark } from './stand-in-warnings'
+import { hiddenPageRemark, probePathRemark } from './stand-in-warnings'
 
 /** Returns what is wrong with a workload that has all its pods. Undefined if nothing is. */
 export function servingVerdict(
@@ -33,6 +33,7 @@ export function servingVerdict(
     unencodedSecretRemark(context, pods[0]) ??
     rootPasswordRemark(context, pods[0]) ??
     hiddenPageRemark(context, pods[0]) ??
+    probePathRemark(context, pods[0]) ??
     podNamesRemark(context, pods[0])
   )
 }

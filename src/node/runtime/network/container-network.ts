@@ -264,10 +264,10 @@ export class ContainerNetwork implements Network {
     const service = this.#guard(handlers, pid)
     const { sandboxId, sockets, owner } = this.#deps
     const address = service.isLoopbackOnly ? '127.0.0.1' : this.#deps.address
-    const { protocol = 'tcp' } = service
+    const { protocol = 'tcp', routes } = service
     const last = this.#deps.now()
     this.opened = { first: this.opened?.first ?? last, last }
-    return sockets.open({ protocol, address, port, pid, service, owner, sandboxId })
+    return sockets.open({ protocol, address, port, pid, service, owner, sandboxId, routes })
   }
 
   close(port: number, protocol: Protocol = 'tcp'): void {

@@ -9,7 +9,7 @@ export interface PortOwner {
 }
 
 /** A listening socket, with its service and the container that owns it. */
-export interface Listener extends Socket {
+export interface Listener extends Socket, Pick<PortService, 'routes'> {
   /** The handlers of the listening program. Absent while its container is idle or deferred. */
   readonly service?: PortService
   readonly owner: PortOwner
@@ -68,8 +68,8 @@ export class Sockets {
   markIdle(owner: PortOwner): void {
     this.#listeners = this.#listeners.map((listener) => {
       if (listener.owner !== owner) return listener
-      const { protocol, address, port, pid, sandboxId } = listener
-      return { protocol, address, port, pid, owner, sandboxId }
+      const { protocol, address, port, pid, sandboxId, routes } = listener
+      return { protocol, address, port, pid, owner, sandboxId, routes }
     })
   }
 

@@ -32,7 +32,7 @@ export function literalRoutesOf(code: string, hostname: string): ReadonlyMap<str
 }
 
 /** Returns the rest of the line at `start`, with the lines that are indented below it. */
-function blockAt(code: string, start: number): string {
+export function blockAt(code: string, start: number): string {
   const indent = code.slice(code.lastIndexOf('\n', start) + 1).search(/\S/)
   const lines = code.slice(start).split('\n')
   const end = lines.findIndex((line, at) => at > 0 && line.slice(0, indent + 1).trim() !== '')

@@ -10,6 +10,7 @@ import { guess, runUnknownProgram } from '../stand-ins/guess'
 import { describedProgramName, guessedResponse } from '../stand-ins/guessed-service'
 import { skipWork } from '../stand-ins/typed-command'
 import { listenAddressOf } from './listen-call'
+import { allRoutesOf } from './route-list'
 import { literalRoutesOf } from './routes'
 
 /** Matches the subcommands of Django and Flask that run before the server, and end. */
@@ -40,7 +41,8 @@ export function* serveScript(process: Process, source: string, explicitPort = 0)
   if (!port && computer.network.sockets.length > 0 && computer.fallback?.isExec(process))
     return yield* runUnknownProgram(process)
   if (!port) return yield* guess(process, process, isLoopbackOnly)
-  const gap = guessedGap('program', line, `simulated from its text: a server on port ${port}\n`)
+  const notice = `kubarium: this code isn't simulated. A stand-in listens on its port, ${port}.\n`
+  const gap = guessedGap('program', line, notice)
   computer.recordGuessedProgram?.(gap)
   yield* simulateStartup(process, 20, 300)
   const server = new Server(process)
@@ -51,7 +53,8 @@ export function* serveScript(process: Process, source: string, explicitPort = 0)
     if (body === undefined) return guessedResponse(computer, port, request)
     return textResponse(body, 200, { 'Content-Type': contentTypeOf(code, body) })
   }
-  if (!server.listenWithCalls(port, { name: 'script', isLoopbackOnly, http })) {
+  const service = { name: 'script', isLoopbackOnly, http, routes: allRoutesOf(code) }
+  if (!server.listenWithCalls(port, service)) {
     yield* process.errors.write(`Error: listen EADDRINUSE: address already in use :::${port}\n`)
     return 1
   }
