@@ -57,6 +57,15 @@ describe('the diagnosis', () => {
     run('kubectl delete ingress web')
   })
 
+  it("leaves the wildcard of another controller's Ingress alone", () => {
+    apply(object('IngressClass networking.k8s.io/v1', 'alb', 'spec: { controller: k8s.aws/alb }'))
+    const spec = `spec: { ingressClassName: alb, rules: [{ ${http('/*')} }] }`
+    apply(object('Ingress networking.k8s.io/v1', 'web', spec))
+    run('sleep 10')
+    expect(line('ingress/web')).not.toContain('pathType')
+    run('kubectl delete ingress/web ingressclass/alb')
+  })
+
   it("judges an HTTPRoute's wildcard", () => {
     const remarkOn = (type: string) => {
       const rules = [{ matches: [{ path: { type, value: '/api/*' } }] }]
