@@ -35,15 +35,18 @@ describe('the diagnosis', () => {
   const backend = '{ service: { name: web, port: { number: 80 } } }'
   const http = (path: string, pathType = 'ImplementationSpecific') =>
     `http: { paths: [{ path: "${path}", pathType: ${pathType}, backend: ${backend} }] }`
-  const nginx = (annotation: string) => `annotations: { nginx.ingress.kubernetes.io/${annotation} }`
+  const forNginx = 'annotations: { kubernetes.io/ingress.class: nginx }'
+  const nginx = (annotation: string) =>
+    forNginx.replace(' }', `, nginx.ingress.kubernetes.io/${annotation} }`)
 
   it.each([
     [`rules: [{ host: a.test }, { ${http('/')} }]`, '', /dash before http.*rules\[0\]\.host/],
     [`rules: [{ ${http('/')} }, { host: a.test }]`, '', /dash before host.*rules\[1\]\.host/],
     ['rules: [{ host: a.test }]', '', /Add http\.paths/],
-    [`rules: [{ ${http('/*')} }]`, '', /Write \/ with pathType: Prefix.*paths\[0\]\.path/],
-    [`rules: [{ ${http('/api/.*')} }]`, '', /Write \/api with/],
-    [`rules: [{ ${http('/api(/|$)(.*)')} }]`, '', /use-regex/],
+    [`rules: [{ ${http('/*')} }]`, forNginx, /Write \/ with pathType: Prefix.*paths\[0\]\.path/],
+    [`rules: [{ ${http('/api/.*')} }]`, forNginx, /Write \/api with/],
+    [`rules: [{ ${http('/api(/|$)(.*)')} }]`, forNginx, /use-regex/],
+    [`rules: [{ ${http('/*')} }]`, '', undefined],
     [`defaultBackend: ${backend}, rules: [{ host: a.test }]`, '', undefined],
     [`rules: [{ host: a.test }, { host: a.test, ${http('/')} }]`, '', undefined],
     ['rules: [{ host: a.test }]', nginx('permanent-redirect: "http://b.test"'), undefined],

@@ -25,7 +25,7 @@ export function allRoutesOf(code: string): readonly string[] | undefined {
   const [app, other] = code.matchAll(creation)
   if (!app || other || routingArgument.test(app[2]!)) return undefined
   // A Python module that is imported this late may import the app, and add routes to it.
-  if (/^(import|from) /m.test(code.slice(app.index))) return undefined
+  if (/^\s*(import|from) (?!uvicorn)/m.test(code.slice(app.index))) return undefined
   const paths = new Set<string>()
   for (const use of code.matchAll(new RegExp(`${stringLiteral}|\\b(${app[1]})\\b`, 'g'))) {
     if (!use[1] || use.index === app.index) continue
