@@ -271,7 +271,7 @@ export function* mongosh(process: Process): Task<number> {
   if (!process.terminal) {
     for (const statement of splitStatements(textOf(yield* readAll(process.input)))) {
       const reply = yield* send(statement)
-      if (reply) yield* printReply(reply)
+      if (reply && !(yield* printReply(reply)) && 'isUnknown' in reply) return 1
     }
     return 0
   }

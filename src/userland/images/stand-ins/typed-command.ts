@@ -20,7 +20,7 @@ export function* refuseTyped(process: Process, name = process.args[0] ?? ''): Ta
 
 /** Reports work that is left undone, and returns the exit code. Only a typed command fails. */
 export function* skipWork(process: Process, gap: Gap): Task<number> {
-  if (process.isTyped) return yield* refuseTyped(process)
+  if (process.isTyped) return yield* refuseTyped(process, gap.name)
   yield* printGap(process, gap)
   return 0
 }
