@@ -142,6 +142,10 @@ export const workloadCauses = {
         : "That pod's labels don't match the selector. Change its labels, or delete it."
     }`,
   ],
+  sliceUnlabeled: ({ slice, label }: { slice: string; label: string }) => [
+    'no endpoints',
+    `EndpointSlice ${slice} lacks the label ${label}, so the Service has no endpoints. Restore that label.`,
+  ],
   /** `warning` is the message of the latest warning Event, if there is one. */
   stalled: ({ warning }: { warning: string | undefined }) => [
     'no progress',

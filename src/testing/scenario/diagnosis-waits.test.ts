@@ -65,6 +65,18 @@ describe('a finalizer', () => {
   })
 })
 
+it('names the label that an EndpointSlice has lost', () => {
+  apply(workload('Deployment', 'site'))
+  run('kubectl expose deploy site --port 80; sleep 15')
+  const label = 'kubernetes.io/service-name'
+  run(`SLICE=$(kubectl get endpointslice -l ${label}=site -o name)`)
+  run(`kubectl label $SLICE ${label}-; sleep 10`)
+  expect(line('service/site')).toMatch(/stuck .*lacks the label .*service-name=site/)
+  run(`kubectl label $SLICE ${label}=site; sleep 3`)
+  expect(line('service/site')).toMatch(/ok\n/)
+  run('kubectl delete deploy,service site')
+})
+
 describe('a wait without a known obstacle', () => {
   it('ends as stuck, with the latest warning', () => {
     run(

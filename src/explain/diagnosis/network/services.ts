@@ -22,8 +22,8 @@ import { controlPlaneOf } from '../machines/control-plane'
 import { slowServiceVerdict } from '../machines/slow-machines'
 import { examinePod } from '../pods/pods'
 import { fieldSource, ok, remark, stuck, waiting, worst } from '../verdict'
+import { sliceWait } from '../workloads/slice-wait'
 import { workloadsOf } from '../workloads/workload-list'
-import { controllerWait } from '../workloads/workloads'
 import { dnsService } from './calls'
 import {
   type Backend,
@@ -206,7 +206,7 @@ function emptyVerdict(
     .filter((pod) => isPodActive(pod) && serviceSelects(service, pod.metadata))
   const findings = pods.map((pod) => examinePod(context, pod))
   if (findings.some(({ pod, verdict }) => isReady(pod) && verdict.state === 'ok')) {
-    return controlPlaneOf(context).api ?? controllerWait(context, { kind: 'EndpointSlice' })
+    return controlPlaneOf(context).api ?? sliceWait(context, service)
   }
   // One pod is enough for a Service, even if its workload's other pods are stuck.
   const inherited = workloads.flatMap((workload) => context.inheritFrom(workload) ?? [])
