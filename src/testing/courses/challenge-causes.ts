@@ -6,7 +6,7 @@ export const challengeCauses: readonly Cause['type'][] = [
   'missingPart',
   'outOfMemory',
   'probeFails',
-  'quotaExceeded',
+  'oldPodsInTheWay',
   'noMatch',
   'notListening',
   'policyBlocks',
