@@ -98,7 +98,8 @@ function missingRole(policy: Policy, binding: Binding): NearMiss[] {
   const where = isRole ? ` in the namespace ${namespaceOf(binding)}` : ''
   const hint = otherKind ? ` A ${otherKind} has that name, so check roleRef.kind.` : ''
   const text = `refers to the ${kind} ${name}, which doesn't exist${where}.${hint}`
-  return [{ type: 'missingRole', object: binding, field: ['roleRef'], text }]
+  const field = ['roleRef', otherKind ? 'kind' : 'name']
+  return [{ type: 'missingRole', object: binding, field, text }]
 }
 
 function otherScope(binding: Binding, { access, isClusterScoped }: RefusedRequest): NearMiss {

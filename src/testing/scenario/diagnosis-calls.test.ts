@@ -61,7 +61,7 @@ const cases: readonly [name: string, container: string, RegExp, pod?: string][] 
   ['scope', kubectl('get pods -n shop'), /ok .*only in the namespace default/, as('reader')],
   ['rule', kubectl('get secrets'), /ok .*Role pods has no rule.*role\/pods rules\]/, as('reader')],
   ['subject', kubectl('get cm'), /ok .*raeder, which doesn't exist.*subjects\[0\]/, as('reader')],
-  ['role', kubectl(), /ok .*Role pod, which doesn't exist.*roleRef\]/, as('lost')],
+  ['role', kubectl(), /ok .*Role pod, which doesn't exist.*roleRef\.name\]/, as('lost')],
   ['anonymous', curl('-k https://kubernetes/api/v1/pods'), /ok .*didn't have the pod's token/],
   [
     'token',

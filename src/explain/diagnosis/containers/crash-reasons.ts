@@ -117,7 +117,13 @@ const rules: readonly Rule[] = [
     /It contains a lost\+found directory/,
     'its data directory contains lost+found',
     "Real disks have that, unlike minikube's and kind's directories. Set PGDATA to a subdirectory, or mount with subPath.",
-    ['volumeMounts'],
+    ['env', 'volumeMounts'],
+  ],
+  [
+    /could not access directory "":/,
+    'PGDATA is empty',
+    'Set it to a directory, or remove it.',
+    ['env'],
   ],
   [
     /initdb: error: directory "(\S+)" exists but is not empty/,
