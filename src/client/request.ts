@@ -55,7 +55,7 @@ export interface ApiRequest {
   readonly action?: ActionMark
   /**
    * Set for an exec, an attach or a shell in which a program that isn't simulated counts as a success:
-   * that of a pod's script, of a lesson's `Start`, or of a run of version 1.5 or earlier.
+   * that of a pod's script, of a lesson's `Start`, or of a run of version 1.4 or earlier.
    */
   readonly guesses?: boolean | undefined
 }

@@ -47,7 +47,7 @@ export interface FinalState {
   /** Undefined if there are none, in a run file, and in a run of version 1.4 or earlier. */
   readonly unread?: UnreadTexts | undefined
   /**
-   * Whether a typed command failed if its program wasn't simulated. Undefined in a run of version 1.5
+   * Whether a typed command failed if its program wasn't simulated. Undefined in a run of version 1.4
    * or earlier, where it succeeded.
    */
   readonly failsUnsimulated?: boolean | undefined

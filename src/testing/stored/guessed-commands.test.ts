@@ -1,4 +1,4 @@
-// Up to version 1.5, a typed command succeeded if its program wasn't simulated. In these samples, two
+// In earlier versions, a typed command succeeded if its program wasn't simulated. In these samples, two
 // such commands are followed by `&& kubectl create cm`.
 import fs from 'node:fs'
 import path from 'node:path'
@@ -26,7 +26,7 @@ async function open(run: RecordedRun, isExact = false): Promise<Engine> {
   return session
 }
 
-it('verifies a result of version 1.5, whose Start has such a command too', async () => {
+it('verifies an earlier result, whose Start has such a command too', async () => {
   const lesson = parseValidLesson(read('lesson-guesses.md'))
   const { reason, scores } = await checkText(lesson, read('result-guesses.json'))
   expect(reason ?? scores?.steps).toEqual(['done'])

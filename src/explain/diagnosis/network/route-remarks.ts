@@ -1,10 +1,11 @@
 // Finds the rules of a route that are valid, but lead no ordinary request to a Service.
 
 import type { HTTPRoute } from '../../../api/generated/gateway-v1'
-import type { Ingress, IngressClass } from '../../../api/generated/networking-v1'
+import type { Ingress } from '../../../api/generated/networking-v1'
 import type { Verdict } from '../../../lab/diagnosis/diagnosis'
 import type { DiagnosisContext } from '../context'
 import { fieldSource, remark } from '../verdict'
+import { isForNginx } from './ingress-class'
 
 /** With one of these annotations, a controller answers for a host that has no paths. */
 const hostAnnotation = /redirect|snippet|app-root|default-backend|mergeable-ingress-type/
@@ -39,7 +40,8 @@ export function ingressRemark(context: DiagnosisContext, ingress: Ingress): Verd
     for (const [at, { path = '', pathType }] of (http?.paths ?? []).entries()) {
       if (!/[*(]/.test(path)) continue
       // Another controller may have wildcards, as those of AWS and Google do.
-      if (pathType === 'ImplementationSpecific' && !isForSimulatedNginx(context, ingress)) continue
+      const isNginx = context.machinery && isForNginx(context, ingress)
+      if (pathType === 'ImplementationSpecific' && !isNginx) continue
       if (sharing().some((one) => hasAnnotation(one, regexAnnotation))) continue
       const prefix = prefixOf(path)
       const fix = prefix
@@ -50,20 +52,6 @@ export function ingressRemark(context: DiagnosisContext, ingress: Ingress): Verd
     }
   }
   return undefined
-}
-
-function isForSimulatedNginx(
-  { objects, machinery }: DiagnosisContext,
-  { spec, metadata }: Ingress,
-): boolean {
-  if (!machinery) return false
-  const name = spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class']
-  // Any controller of the cluster may serve an Ingress without a class.
-  const classes = objects
-    .list<IngressClass>('IngressClass')
-    .filter((one) => name === undefined || one.metadata.name === name)
-  if (classes.length === 0) return name === 'nginx'
-  return classes.every((one) => one.spec?.controller === 'k8s.io/ingress-nginx')
 }
 
 const servesHost = (ingress: Ingress, host: string): boolean =>

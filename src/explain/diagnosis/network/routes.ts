@@ -1,7 +1,7 @@
 // Whether an Ingress or a route of the Gateway API leads to Services that work.
 
 import type { HTTPRoute } from '../../../api/generated/gateway-v1'
-import type { Ingress, IngressClass } from '../../../api/generated/networking-v1'
+import type { Ingress } from '../../../api/generated/networking-v1'
 import type { KubeObject } from '../../../api/object'
 import type { Verdict } from '../../../lab/diagnosis/diagnosis'
 import { INGRESS_NAMESPACE } from '../../../lab/spec/system-namespaces'
@@ -11,6 +11,7 @@ import { referencesOf } from '../../references/references'
 import { brokenReference, isRequired, missingObject, targetOf } from '../broken-references'
 import type { DiagnosisContext } from '../context'
 import { fieldSource, ok, remark, stuck, worst } from '../verdict'
+import { classAnnotation, classNameOf, isForNginx } from './ingress-class'
 import { httpRouteRemark, ingressRemark } from './route-remarks'
 
 export function routeVerdict(context: DiagnosisContext, route: KubeObject): Verdict {
@@ -61,20 +62,6 @@ function referenceVerdict(
   const ports = { service: reference.name, targetPort: `${part.value}`, port: found.port }
   return remark({ type: 'targetPortAsBackend', ...ports }, source)
 }
-
-/** An Ingress without a class of its own may belong to any of the cluster's controllers. */
-function isForNginx({ objects }: DiagnosisContext, ingress: Ingress): boolean {
-  const name = classNameOf(ingress)
-  return objects
-    .list<IngressClass>('IngressClass')
-    .filter(({ metadata }) => metadata.name === (name ?? metadata.name))
-    .some(({ spec }) => spec?.controller === 'k8s.io/ingress-nginx')
-}
-
-const classAnnotation = 'kubernetes.io/ingress.class'
-
-const classNameOf = ({ metadata, spec }: Ingress): string | undefined =>
-  spec?.ingressClassName ?? metadata.annotations?.[classAnnotation]
 
 /** Undefined if the cluster may have a controller for this kind of route. */
 export function controllerRemark(

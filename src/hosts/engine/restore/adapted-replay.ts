@@ -57,7 +57,7 @@ export class AdaptedReplay {
 
 /**
  * Makes an input's commands succeed if their programs aren't simulated, as they did up to version
- * 1.5. The journal keeps the mark, so that later replays do the same.
+ * 1.4. The journal keeps the mark, so that later replays do the same.
  */
 function withGuesses(input: UntimedInput): UntimedInput {
   if ('open' in input) return { ...input, open: { ...input.open, guesses: true } }
