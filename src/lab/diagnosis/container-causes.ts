@@ -146,10 +146,13 @@ export const containerCauses = {
     'retrying',
     `Kubernetes tries again to ${what}${when}.`,
   ],
-  probeFails: ({ container, probe, detail, fix, cannotRun }: Probed & Failure) => [
-    `${probe} probe fails`,
-    `Container ${container} fails its ${probe} probe${detail}.${probe === 'readiness' || cannotRun ? '' : ' The kubelet kills it for that.'}${fixText(fix)}`,
-  ],
+  probeFails: row({
+    words: ({ container, probe, detail, fix, cannotRun }: Probed & Failure) => [
+      `${probe} probe fails`,
+      `Container ${container} fails its ${probe} probe${detail}.${probe === 'readiness' || cannotRun ? '' : ' The kubelet kills it for that.'}${fixText(fix)}`,
+    ],
+    isDisagreement: true,
+  }),
   /** A remark. */
   livenessFails: row({
     words: (probe: Failure & { workload: string; threshold: number }) => [

@@ -2,6 +2,7 @@
 
 import type { Pod, Service, ServicePort } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
+import { matchesBackendPort } from '../../../api/machinery/ingress-port'
 import { isPodActive } from '../../../api/machinery/pod-phase'
 import { keyOf } from '../../../api/object'
 import { isStandIn } from '../../../lab/calls/stand-in-images'
@@ -63,6 +64,12 @@ export function callersOf(context: DiagnosisContext): ReadonlyMap<string, readon
   return groupBy([...apps, ...routed], ({ service }) => service)
 }
 
+function callsPort({ port, usesDns }: Caller, servicePort: ServicePort): boolean {
+  if (port === undefined) return true
+  // Only the ingress controller finds its endpoints without DNS.
+  return usesDns ? port === servicePort.port : matchesBackendPort(servicePort, port)
+}
+
 /** Undefined unless a policy blocks a known caller of a Service's port, or that caller's DNS lookup. */
 export function policyVerdict(
   context: DiagnosisContext,
@@ -72,8 +79,7 @@ export function policyVerdict(
   const { machinery, objects } = context
   if (!machinery || !backend.pod || objects.list('NetworkPolicy').length === 0) return undefined
   for (const caller of context.once(callersOf).get(keyOf(service)) ?? []) {
-    if (caller.port !== undefined && caller.port !== port.port && caller.port !== port.name)
-      continue
+    if (!callsPort(caller, port)) continue
     const { pod, usesDns, isGuess } = caller
     const blocker =
       (usesDns ? lookupBlocker(context, pod) : undefined) ??
