@@ -15,6 +15,10 @@ const cleanupTime = minutes(3)
 /** Kubernetes removes these when other objects are gone, however long that takes. */
 const dependentFinalizers = ['foregroundDeletion', 'orphan', 'kubernetes.io/pvc-protection']
 
+/** Whether one of Kubernetes' own controllers removes a finalizer. */
+export const isBuiltIn = (finalizer: string): boolean =>
+  dependentFinalizers.includes(finalizer) || /(kubernetes|k8s)\.io\//.test(finalizer)
+
 /** Whether a deleted object should be gone by now. A pod's timestamp includes its grace period. */
 export function isOverdue(
   context: DiagnosisContext,
@@ -30,7 +34,7 @@ export function isOverdue(
 export function heldVerdict(context: DiagnosisContext, object: KubeObject): Verdict | undefined {
   const { name, finalizers = [] } = object.metadata
   const isLate = (finalizer: string) =>
-    /(kubernetes|k8s)\.io\//.test(finalizer)
+    isBuiltIn(finalizer)
       ? isOverdue(context, object, cleanupTime) && !controlPlaneOf(context).controllers
       : isOverdue(context, object)
   const finalizer = finalizers.find((one) => !dependentFinalizers.includes(one) && isLate(one))

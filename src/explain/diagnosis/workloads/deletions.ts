@@ -3,10 +3,11 @@
 import type { KubeObject } from '../../../api/object'
 import type { Verdict } from '../../../lab/diagnosis/diagnosis'
 import type { DiagnosisContext } from '../context'
+import { controlPlaneOf } from '../machines/control-plane'
 import { nodeTrouble } from '../machines/machines'
-import { heldVerdict, isOverdue } from '../pods/finalizers'
+import { heldVerdict, isBuiltIn, isOverdue } from '../pods/finalizers'
 import { examinePod } from '../pods/pods'
-import { stuck, worst } from '../verdict'
+import { stuck, waiting, worst } from '../verdict'
 
 /** Undefined unless an object is deleted, and a finalizer or a dependent is known to keep it. */
 export function deletionVerdict(
@@ -16,7 +17,11 @@ export function deletionVerdict(
   const { name, deletionTimestamp, finalizers } = object.metadata
   if (!deletionTimestamp) return undefined
   const own = heldVerdict(context, object)
-  if (own || !finalizers?.includes('foregroundDeletion')) return own
+  if (own) return own
+  const finalizer = finalizers?.find((one) => !isBuiltIn(one))
+  if (finalizer && !controlPlaneOf(context).api)
+    return waiting({ type: 'held', name, finalizer }, 'controller')
+  if (!finalizers?.includes('foregroundDeletion')) return undefined
   const { objects } = context
   const pods = objects.podsOf(object).filter(({ metadata }) => metadata.deletionTimestamp)
   const between = ['ReplicaSet', 'Job'].flatMap((kind) => objects.controlledBy(kind, object))
@@ -39,7 +44,7 @@ export function deletionVerdict(
 }
 
 /**
- * Returns an entry's verdict, unless its object is stuck in its deletion. A Service or a claim works
+ * Returns an entry's verdict, unless a finalizer holds its object. A Service or a claim works
  * until it is gone, so the entries that need it don't inherit this.
  */
 export function unlessHeld(
@@ -49,6 +54,6 @@ export function unlessHeld(
 ): Verdict {
   if (verdict.state === 'stuck' || object.kind === 'Pod') return verdict
   const deletion = deletionVerdict(context, object)
-  if (deletion?.state !== 'stuck') return verdict
+  if (!deletion || deletion.cause?.type === 'stopping') return verdict
   return object.kind === 'Service' ? { ...deletion, isPartial: true } : deletion
 }
