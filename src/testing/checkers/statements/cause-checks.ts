@@ -1,4 +1,4 @@
-// Checks a cause that the narrator shows against the machines and the pods. DG1 to DG8 check its state.
+// Checks a cause's figures against the objects, the machines and the logs. DG1 to DG8 check its state.
 import type { StatefulSet } from '../../../api/generated/apps-v1'
 import type { Pod } from '../../../api/generated/core-v1'
 import { isReady } from '../../../api/machinery/conditions'
@@ -7,15 +7,12 @@ import { runtimeOf } from '../../../cluster/observe/inspection'
 import type { Diagnosed } from '../../../explain/statements/cluster-kinds'
 import type { Cause } from '../../../lab/diagnosis/causes'
 import type { Entry } from '../../../lab/diagnosis/diagnosis'
+import { callCauseChecks } from './call-cause-checks'
+import type { CauseChecks } from './cause-scope'
+import { containerCauseChecks } from './container-cause-checks'
 import type { Evidence } from './evidence'
-
-type CauseChecks = {
-  readonly [Type in Cause['type']]?: (
-    cause: Cause & { type: Type },
-    e: Evidence,
-    entry: Entry,
-  ) => boolean
-}
+import { referenceCauseChecks } from './reference-cause-checks'
+import { workloadCauseChecks } from './workload-cause-checks'
 
 const processes: Record<string, string> = {
   'the kubelet': 'kubelet',
@@ -39,6 +36,10 @@ const needsPull = (e: Evidence, image: string): readonly boolean[] =>
   })
 
 const causeChecks: CauseChecks = {
+  ...callCauseChecks,
+  ...containerCauseChecks,
+  ...referenceCauseChecks,
+  ...workloadCauseChecks,
   off: ({ machine }, e) => e.machine(machine)?.power === 'off',
   mastersOff: ({ count }, e) => masters(e).filter(({ power }) => power !== 'on').length === count,
   processDown: ({ machine, process, isReturning, fault }, e) =>

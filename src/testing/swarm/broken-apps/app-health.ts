@@ -1,7 +1,6 @@
 // Finds out whether the app in a namespace works, from its objects and from real requests.
 // The diagnosis has no part in it.
 import type { DaemonSet, Deployment } from '../../../api/generated/apps-v1'
-import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import type { CronJob, Job } from '../../../api/generated/batch-v1'
 import type { Pod, Service } from '../../../api/generated/core-v1'
 import type { EndpointSlice } from '../../../api/generated/discovery-v1'
@@ -44,7 +43,7 @@ const checkCronJob: Check<CronJob> = (cronJob, e) => {
 
 /** The witness misses an autoscaler's routine writes, so this asks the API server. */
 const checkAutoscaler: Check<KubeObject> = (known, _, c) => {
-  const autoscaler = c.get<HorizontalPodAutoscaler>(HORIZONTALPODAUTOSCALERS, keyOf(known))
+  const autoscaler = c.get(HORIZONTALPODAUTOSCALERS, keyOf(known))
   const canScale = ['AbleToScale', 'ScalingActive'].every((type) => hasCondition(autoscaler, type))
   return !canScale && "can't scale"
 }
