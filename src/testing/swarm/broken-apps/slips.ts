@@ -100,7 +100,10 @@ export function leadsTo(slip: Slip, healthy: readonly KubeObject[], source?: Sou
   // The editor marks the parent of a field that only has its default.
   const isWritten = valueAt(objects[index], source.field) !== undefined
   const marked = isWritten ? source.field : source.field.slice(0, -1)
-  if (index === slip.index && overlaps(marked, slip.field)) return true
+  // The API server drops a list or a map that the slip has emptied.
+  const parent = slip.field.slice(0, -1)
+  const isEmptied = fieldsOf(valueAt(objects[slip.index], parent)).length === 0
+  if (index === slip.index && overlaps(marked, isEmptied ? parent : slip.field)) return true
   const named = valuesIn(valueAt(objects[index], source.field))
   const original = valueAt(healthy[slip.index], slip.field)
   const lost = [...valuesIn(original), String(slip.field.at(-1))]
