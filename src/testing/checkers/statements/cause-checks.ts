@@ -8,7 +8,7 @@ import type { Diagnosed } from '../../../explain/statements/cluster-kinds'
 import type { Cause } from '../../../lab/diagnosis/causes'
 import type { Entry } from '../../../lab/diagnosis/diagnosis'
 import { callCauseChecks } from './call-cause-checks'
-import type { CauseChecks } from './cause-scope'
+import { type CauseChecks, containersOf, runsOf } from './cause-scope'
 import { containerCauseChecks } from './container-cause-checks'
 import type { Evidence } from './evidence'
 import { referenceCauseChecks } from './reference-cause-checks'
@@ -34,6 +34,13 @@ const needsPull = (e: Evidence, image: string): readonly boolean[] =>
       .filter((container) => container.image === image)
       .map(({ imagePullPolicy }) => imagePullPolicy === 'Always' || !runtime?.image(image))
   })
+
+/** A pod stays Ready in the API for a moment after one of its containers has ended. */
+const runsWhole = (e: Evidence, pod: Pod): boolean =>
+  e.runs(pod) &&
+  containersOf(pod)
+    .filter(({ spec }) => pod.spec.containers.includes(spec))
+    .every((container) => runsOf(e, container).some(({ state }) => state === 'running'))
 
 const causeChecks: CauseChecks = {
   ...callCauseChecks,
@@ -83,7 +90,7 @@ const causeChecks: CauseChecks = {
     !what.startsWith('pull ') || needsPull(e, what.slice('pull '.length)).includes(true),
   imageArrived: ({ image }, e) => needsPull(e, image).includes(false),
   starting: (_, e, { object, counts }) =>
-    !object || !counts || e.podsOf(object).some((pod) => !isReady(pod) || !e.runs(pod)),
+    !object || !counts || e.podsOf(object).some((pod) => !isReady(pod) || !runsWhole(e, pod)),
 }
 
 export function checkCause({ entry }: Pick<Diagnosed, 'entry'>, e: Evidence): boolean {
