@@ -114,9 +114,9 @@ export const referenceCauses = {
   ],
   forwardLost: ({ forward }: { forward: LostForward }) => ['ended', lostForwardText(forward)],
   noIngressClass: row({
-    words: () => [
+    words: ({ hasDefault }: { hasDefault: boolean }) => [
       'no class',
-      'It has no ingressClassName, and no IngressClass is the default. No controller serves it.',
+      `It has no ingressClassName, and ${hasDefault ? 'only a new Ingress gets the default class' : 'no IngressClass is the default'}. No controller serves it.`,
     ],
     isMendable: true,
   }),

@@ -23,6 +23,18 @@ it("blames a Secret's name only if several workloads agree on another", () => {
   expect(line('pod/two')).toContain('[secret/logn metadata.name]')
 })
 
+it('blames the containerPort if a probe and a Service name it, and nothing listens there', () => {
+  const ports = 'ports: [{ name: http, containerPort: 81 }]'
+  const pod = (name: string, probe = '') =>
+    c.apply(`{ apiVersion: v1, kind: Pod, metadata: { name: ${name}, labels: { app: ${name} } },
+      spec: { containers: [{ name: main, image: nginx, ${ports}, ${probe} }] } }`)
+  pod('probed', 'readinessProbe: { httpGet: { port: http } }')
+  pod('served')
+  run('kubectl expose pod served --port=80 --target-port=http; sleep 40')
+  for (const id of ['pod/probed', 'service/served'])
+    expect(line(id)).toMatch(/stuck .*ports\[0\]\.containerPort\]/)
+})
+
 it("accepts a Service's targetPort in an Ingress, as ingress-nginx does", () => {
   run('minikube addons enable ingress; kubectl create deployment shop --image=nginx; sleep 60')
   run('kubectl expose deployment shop --port=8000 --target-port=80')
@@ -31,4 +43,13 @@ it("accepts a Service's targetPort in an Ingress, as ingress-nginx does", () => 
   expect(run("curl -s -H 'Host: shop.test' http://$(minikube ip)/")).toContain('Welcome to nginx')
   expect(line('ingress/shop')).toMatch(/ ok .*other controllers need the Service's port, 8000/)
   expect(line('ingress/wrong')).toMatch(/ stuck .*has no port 81/)
+})
+
+it('notices an Ingress that has lost its class, and kept its address', () => {
+  run(
+    `kubectl -n ingress-nginx get deploy ingress-nginx-controller -o yaml | grep -v without-class | kubectl replace -f -; sleep 90`,
+  )
+  run(`kubectl patch ingress shop -p '{"spec":{"ingressClassName":null}}'; sleep 30`)
+  expect(run("curl -s -H 'Host: shop.test' http://$(minikube ip)/")).toContain('404')
+  expect(line('ingress/shop')).toMatch(/ stuck .*only a new Ingress gets the default class/)
 })

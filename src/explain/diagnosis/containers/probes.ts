@@ -12,6 +12,7 @@ import { actionMistake } from './actions'
 import { commandFields, commandLineOf, type PodContainer, statedDelay } from './containers'
 import { lastErrorIn, recentLog, shortenLine } from './log-lines'
 import { missingPage } from './missing-files'
+import { namedPortSource } from './named-ports'
 import { hiddenListener, type Mistake, volumeMistake } from './volume-mistakes'
 
 export type ProbeKind = 'readiness' | 'liveness' | 'startup'
@@ -108,7 +109,11 @@ export function probeFailure(
   if (others.length === 0 || others.includes(port as number)) {
     return found(false, `, because nothing has answered on port ${port}`)
   }
-  return found(true, `, which asks port ${port} instead of ${others[0]}`, action, 'port')
+  const wrongPort = found(true, `, which asks port ${port} instead of ${others[0]}`, action, 'port')
+  // A probe that names its port has the number from the container's list.
+  const { port: written } = probe.httpGet ?? probe.tcpSocket ?? {}
+  const source = namedPortSource(context, pod, written) ?? wrongPort.verdict.source
+  return { ...wrongPort, verdict: { ...wrongPort.verdict, source } }
 }
 
 /** Explains a container that runs, but hasn't passed its startup or its readiness probe. */

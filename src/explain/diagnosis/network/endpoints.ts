@@ -9,6 +9,7 @@ import type { Cause } from '../../../lab/diagnosis/causes'
 import type { Verdict, Wait } from '../../../lab/diagnosis/diagnosis'
 import { actsAsWorker, onlyNodeOf } from '../../../lab/machine-roles'
 import { statedDelay } from '../containers/containers'
+import { namedPortSource } from '../containers/named-ports'
 import { answerTime, silenceTime } from '../containers/probes'
 import { hiddenListener } from '../containers/volume-mistakes'
 import type { DiagnosisContext } from '../context'
@@ -293,5 +294,6 @@ function deafVerdict(
     port: same ? `${targetPort}/${port.protocol}` : String(targetPort),
     others,
   }
-  return { ...stuck(cause, fieldSource(service, field)), ...origin }
+  const named = !isStranger && !same && namedPortSource(context, pod, port.targetPort)
+  return { ...stuck(cause, named || fieldSource(service, field)), ...origin }
 }

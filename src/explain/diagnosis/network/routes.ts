@@ -77,6 +77,8 @@ export function controllerRemark(
   return remark({ type: 'notInstalled', what, command })
 }
 
+const defaultAnnotation = 'ingressclass.kubernetes.io/is-default-class'
+
 function classVerdict(context: DiagnosisContext, ingress: Ingress): Verdict | undefined {
   const { objects, machinery } = context
   if (!context.isListed('IngressClass')) return undefined
@@ -85,13 +87,15 @@ function classVerdict(context: DiagnosisContext, ingress: Ingress): Verdict | un
   const source = fieldSource(ingress, ['spec', 'ingressClassName'], annotation)
   const hasAddress = !!ingress.status?.loadBalancer?.ingress?.length
   const controller = objects.get('Deployment', `${INGRESS_NAMESPACE}/ingress-nginx-controller`)
-  if (
-    name === undefined &&
-    !hasAddress &&
-    !JSON.stringify(controller ?? '').includes('without-class')
-  ) {
+  // ingress-nginx leaves the address of an Ingress that has lost its class.
+  const mayBeServed = hasAddress && !(controller && isForNginx(context, ingress))
+  const servesAll = JSON.stringify(controller ?? '').includes('without-class')
+  if (name === undefined && !mayBeServed && !servesAll) {
+    const hasDefault = objects
+      .list('IngressClass')
+      .some(({ metadata }) => metadata.annotations?.[defaultAnnotation] === 'true')
     // Another controller of a real cluster may serve such an Ingress.
-    return machinery ? stuck({ type: 'noIngressClass' }, source) : undefined
+    return machinery ? stuck({ type: 'noIngressClass', hasDefault }, source) : undefined
   }
   if (name && !objects.get('IngressClass', name) && (machinery || !hasAddress)) {
     return stuck(missingObject(context, 'IngressClass', name), source)
