@@ -75,7 +75,8 @@ function isImplied(
   const isWritten = (name: string) =>
     effect.workloads.some((one) => changes.has(objectId({ ...one, kind: 'Pod', name })))
   if (reason === 'deleted') return pods.every(isWritten)
-  if (reason === 'created' && pods.every(isWritten)) return true
+  // A deleted mirror pod is written again by its kubelet, and not by the user.
+  if (reason === 'created' && controller !== 'Node' && pods.every(isWritten)) return true
   // A new pod often waits for a moment, as for its volume.
   if (type === 'placed') {
     const added = effects.of('added').flatMap((one) => one.pods)
