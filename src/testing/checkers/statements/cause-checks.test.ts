@@ -79,6 +79,7 @@ it.each<Cause>([
   { type: 'pagesElsewhere', server: 'nginx', root: '/srv', volume: 'pages', path: '/pages' },
   { type: 'noMatch', selector: 'app=web' },
   { type: 'noEndpoints' },
+  { type: 'sliceUnlabeled', slice: 'web', label: 'kubernetes.io/service-name=web' },
   { type: 'noPodNames', field: 'serviceName', name: 'web' },
   { type: 'scaledToZero', workload: 'Deployment web' },
   { type: 'policyBlocks', policy: 'deny', caller: 'shy', target: 'web' },

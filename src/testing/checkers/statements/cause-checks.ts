@@ -12,6 +12,7 @@ import { type CauseChecks, containersOf, runsOf } from './cause-scope'
 import { containerCauseChecks } from './container-cause-checks'
 import type { Evidence } from './evidence'
 import { referenceCauseChecks } from './reference-cause-checks'
+import { uncheckedCauses } from './unchecked-causes'
 import { workloadCauseChecks } from './workload-cause-checks'
 
 const processes: Record<string, string> = {
@@ -42,7 +43,13 @@ const runsWhole = (e: Evidence, pod: Pod): boolean =>
     .filter(({ spec }) => pod.spec.containers.includes(spec))
     .every((container) => runsOf(e, container).some(({ state }) => state === 'running'))
 
-const causeChecks: CauseChecks = {
+type UncheckedType = (typeof uncheckedCauses)[number]
+type CheckedType = Exclude<Cause['type'], UncheckedType>
+
+/** Each cause is either here or in `uncheckedCauses`. Anything else is a type error. */
+type TotalChecks = Required<Pick<CauseChecks, CheckedType>> & { [Type in UncheckedType]?: never }
+
+const causeChecks: TotalChecks = {
   ...callCauseChecks,
   ...containerCauseChecks,
   ...referenceCauseChecks,
@@ -98,8 +105,9 @@ export function checkCause({ entry }: Pick<Diagnosed, 'entry'>, e: Evidence): bo
   if (object && !e.latest(object)) return false
   // An inherited cause is about the entry from which it comes.
   const own = via ? { ...entry, object: undefined, counts: undefined } : entry
-  const check =
-    cause &&
-    (causeChecks[cause.type] as ((...args: [Cause, Evidence, Entry]) => boolean) | undefined)
-  return !cause || !check || check(cause, e, own)
+  if (!cause || uncheckedCauses.some((type) => type === cause.type)) return true
+  const check = causeChecks[cause.type as CheckedType] as (
+    ...args: [Cause, Evidence, Entry]
+  ) => boolean
+  return check(cause, e, own)
 }

@@ -78,6 +78,11 @@ export const referenceCauseChecks = {
           .filter((slice) => slice.metadata.labels?.[serviceNameLabel] === metadata.name)
           .every(({ endpoints }) => !endpoints?.some(({ conditions }) => conditions?.ready)),
     ),
+  sliceUnlabeled: ({ slice, label }, e, entry) =>
+    listFor(e, entry, 'EndpointSlice').some(
+      ({ metadata: { name, labels } }) =>
+        name === slice && `${serviceNameLabel}=${labels?.[serviceNameLabel]}` !== label,
+    ),
   notListening: ({ pod: name, port, others }, e, entry) =>
     listFor<Pod>(e, entry, 'Pod')
       .filter(({ metadata }) => metadata.name === name)
