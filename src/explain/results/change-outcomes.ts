@@ -42,7 +42,7 @@ export function changeOutcome(
   if (created[0])
     return { ...creationOutcome(group, created, { diagnosis, facts }), counted: created.map(idOf) }
   if (scaled[0]) return { ...scalingOutcome(group, scaled, facts), counted: scaled.map(idOf) }
-  const deletion = deletionOutcome(group, facts)
+  const deletion = deletionOutcome(group, diagnosis, facts)
   const repairs = repairOutcome(group, diagnosis)?.statements ?? []
   const added = [...repairs, ...remarksOf(group, diagnosis).filter(isAboutPods)]
   return deletion && { ...deletion, statements: [...deletion.statements, ...added] }

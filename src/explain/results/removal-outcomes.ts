@@ -16,7 +16,7 @@ import { nameOf } from '../diagnosis/verdict'
 import { typeOf } from '../references/object-type'
 import type { MaybeStatement } from '../statements/statement'
 import type { ActionGroup } from './action-group'
-import { type Change, replicasOf } from './changes'
+import { type Change, entryId, replicasOf } from './changes'
 import { deletedSubjects, subjectOf } from './inputs'
 import type { Outcome } from './outcome'
 import { clusterWait, containerStop } from './waits'
@@ -119,7 +119,11 @@ export function keptClaims(changes: readonly Change[], objects: Facts['objects']
   return keeper && { kind: 'claimsStay', object: subjectOf(keeper) }
 }
 
-export function deletionOutcome(group: ActionGroup, { objects, now }: Facts): Outcome | undefined {
+export function deletionOutcome(
+  group: ActionGroup,
+  diagnosis: Diagnosis,
+  { objects, now }: Facts,
+): Outcome | undefined {
   const deleted = group.changesBy('deleted', 'evicted')
   if (!deleted[0]) return undefined
   const held = deleted.find(
@@ -128,7 +132,12 @@ export function deletionOutcome(group: ActionGroup, { objects, now }: Facts): Ou
   )
   if (held) {
     const isPending = held.object.kind === 'Namespace' && now < held.step.time + namespaceDelay
-    return { type: 'cause', statements: heldStatements(held, objects), tone: 'plain', isPending }
+    return {
+      type: 'cause',
+      statements: heldStatements(held, diagnosis, objects),
+      tone: 'plain',
+      isPending,
+    }
   }
   const stopping = [...group.pods.keys()]
     .flatMap((key) => objects.get<Pod>('Pod', key) ?? [])
@@ -157,9 +166,15 @@ export function deletionOutcome(group: ActionGroup, { objects, now }: Facts): Ou
 /** The kinds on which Kubernetes' own controllers put finalizers. */
 const protectedKinds = ['PersistentVolumeClaim', 'Pod', 'Service']
 
-function heldStatements(held: Change, objects: Facts['objects']): readonly MaybeStatement[] {
+function heldStatements(
+  held: Change,
+  diagnosis: Diagnosis,
+  objects: Facts['objects'],
+): readonly MaybeStatement[] {
   const object = subjectOf(held)
   const [finalizer] = held.object.metadata.finalizers ?? []
+  // The entry's own alarm names the finalizer.
+  const isDiagnosed = entryOf(diagnosis, entryId(held.object))?.state === 'stuck'
   const inner = findCondition(held.object as Namespace, 'NamespaceFinalizersRemaining')?.message
   const [, left] = /remaining: (\S+)/.exec(inner ?? '') ?? []
   // The condition lags behind, and those controllers act within a moment.
@@ -170,7 +185,7 @@ function heldStatements(held: Change, objects: Facts['objects']): readonly Maybe
     )
   return [
     { kind: 'terminating', objects: [object] },
-    finalizer && { kind: 'heldBy', object, finalizer },
+    finalizer && !isDiagnosed && { kind: 'heldBy', object, finalizer },
     left && isLeft(left) && { kind: 'heldInside', object, finalizer: left },
   ]
 }
