@@ -35,6 +35,20 @@ it('blames the containerPort if a probe and a Service name it, and nothing liste
     expect(line(id)).toMatch(/stuck .*ports\[0\]\.containerPort\]/)
 })
 
+it("blames a mount that is one letter away from a missing file's directory", () => {
+  c.apply(`{ apiVersion: v1, kind: Pod, metadata: { name: copy }, spec: { volumes: [{ name: d }],
+    containers: [{ name: main, image: busybox, command: [cp, /etc/hostname, /out/name],
+      volumeMounts: [{ name: d, mountPath: /outt }] }] } }`)
+  run('sleep 40')
+  expect(line('pod/copy')).toMatch(/stuck .*mounted at \/outt, and not at \/out\..*mountPath\]/)
+})
+
+it('says that two autoscalers control the same pods', () => {
+  run('kubectl create deployment twice --image=nginx')
+  run('for name in a b; do kubectl autoscale deploy twice --name=$name --max=2; done; sleep 40')
+  expect(line('horizontalpodautoscaler/a')).toMatch(/stuck .*another autoscaler controls/)
+})
+
 it("accepts a Service's targetPort in an Ingress, as ingress-nginx does", () => {
   run('minikube addons enable ingress; kubectl create deployment shop --image=nginx; sleep 60')
   run('kubectl expose deployment shop --port=8000 --target-port=80')

@@ -37,7 +37,24 @@ export function mountAt({ spec }: PodContainer, path: string) {
   return found?.at === path ? undefined : found
 }
 
-/** Undefined unless a run's last error is a missing file among those of a ConfigMap or a Secret. */
+/** Undefined unless a volume is mounted one letter away from a directory of a missing file. */
+function misspelledMountReason({ spec }: PodContainer, path: string): CrashReason | undefined {
+  for (const [index, { name, mountPath }] of (spec.volumeMounts ?? []).entries()) {
+    const at = mountPath.replace(/\/+$/, '')
+    const directory = path.split('/', at.split('/').length).join('/')
+    if (editDistance(at, directory) !== 1) continue
+    return {
+      cause: `${path} is missing`,
+      fix: `Volume ${name} is mounted at ${at}, and not at ${directory}.`,
+      fields: [`volumeMounts.${index}.mountPath`],
+      subject: path,
+      mayPass: false,
+    }
+  }
+  return undefined
+}
+
+/** Undefined unless a run's last error is a missing file that a volume was meant to have. */
 export function missingKeyReason(
   { objects }: DiagnosisContext,
   container: PodContainer,
@@ -47,6 +64,8 @@ export function missingKeyReason(
   if (!/no such file/i.test(line)) return undefined
   for (const path of line.match(/(?<![\w./])\/[^\s'"’:,)]+/g) ?? []) {
     const mount = mountAt(container, path)
+    const misspelled = !mount && misspelledMountReason(container, path)
+    if (misspelled) return misspelled
     const files = mountedFilesOf(callerOf(objects, container)).filter(
       ({ index }) => index === mount?.index,
     )

@@ -109,6 +109,11 @@ function failureVerdict(
       source,
       message,
     )
+  if (message.includes('controlled by multiple HPAs')) {
+    const reason = 'another autoscaler controls the same pods'
+    const source = fieldSource(autoscaler, ['spec', 'scaleTargetRef'])
+    return stuck({ type: 'noMetrics', brief: 'two autoscalers', reason }, source, message)
+  }
   const [, resource] = /missing request for (\S+)/.exec(message) ?? []
   const spec = target && templateOf(target)?.spec
   if (resource && spec) {
@@ -146,9 +151,13 @@ function failureVerdict(
 
 /** Returns the metric that a message names. Undefined if it names none. */
 function metricSource(autoscaler: HorizontalPodAutoscaler, message: string): Source | undefined {
-  const index = (autoscaler.spec.metrics ?? []).findIndex(({ pods, object, external }) => {
-    const name = (pods ?? object ?? external)?.metric.name
-    return name !== undefined && message.includes(name)
-  })
+  const index = (autoscaler.spec.metrics ?? []).findIndex(
+    ({ pods, object, external, resource }) => {
+      // The Metrics API has only these two resources.
+      if (resource) return resource.name !== 'cpu' && resource.name !== 'memory'
+      const name = (pods ?? object ?? external)?.metric.name
+      return name !== undefined && message.includes(name)
+    },
+  )
   return index < 0 ? undefined : fieldSource(autoscaler, ['spec', 'metrics', index])
 }
