@@ -62,7 +62,7 @@ it('shows the most urgent message, lists the others, and announces each once', a
   setItem.mockRestore()
   await page.advance('5s')
   expect((await messages(page)).slice(0, 2)).toEqual(['apply-failure', 'result'])
-  const texts = ['Healed after', 'Waiting for the network', 'Apply failed', "can't store"]
+  const texts = ['worker-2 is off.', 'Waiting for the network', 'Apply failed', "can't store"]
   expect(texts.map(timesHeard)).toEqual([1, 1, 1, 1])
 })
 
