@@ -96,6 +96,25 @@ export const referenceCauseChecks = {
     podsFor(e, entry).some(({ spec }) => spec.subdomain === name) &&
     lacksObject(e, entry, 'Service', name) &&
     (!meant || !lacksObject(e, entry, 'Service', meant)),
+  guessedPort({ service, targetPort, containerPort }, e, entry) {
+    const ports = listFor<Service>(e, entry, 'Service')
+      .filter(({ metadata }) => metadata.name === service)
+      .flatMap(({ spec }) => spec.ports ?? [])
+    const declared = listFor<Pod>(e, entry, 'Pod').map((pod) => partsIn(pod, 'port'))
+    return (
+      ports.some((one) => one.targetPort === targetPort) &&
+      declared.some((one) => one.includes(`${containerPort}`) && !one.includes(`${targetPort}`))
+    )
+  },
+  noIngressClass: ({ hasDefault }, e, entry) =>
+    listFor<Ingress>(e, entry, 'Ingress').some(({ spec }) => !spec?.ingressClassName) &&
+    hasDefault ===
+      e
+        .list('IngressClass')
+        .some(
+          ({ metadata }) =>
+            metadata.annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true',
+        ),
   noAddress: (_, e, { object }) =>
     !object || !e.get<Service | Ingress>(object)?.status?.loadBalancer?.ingress?.length,
   scaledToZero({ workload }, e, entry) {

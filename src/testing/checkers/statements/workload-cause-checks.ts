@@ -2,13 +2,25 @@
 import type { DaemonSet, StatefulSet } from '../../../api/generated/apps-v1'
 import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
 import type { Job } from '../../../api/generated/batch-v1'
-import type { Node, PersistentVolumeClaim, Pod } from '../../../api/generated/core-v1'
+import type {
+  Node,
+  PersistentVolumeClaim,
+  Pod,
+  ResourceQuota,
+} from '../../../api/generated/core-v1'
 import { hasCondition, isReady } from '../../../api/machinery/conditions'
 import { selectorMatches } from '../../../api/machinery/selectors'
 import { controllerOf } from '../../../api/object'
 import { newestMember } from '../../../cluster/etcd-members'
 import type { Entry } from '../../../lab/diagnosis/diagnosis'
-import { type CauseChecks, listFor, namedFor, namespaceOf, podsFor } from './cause-scope'
+import {
+  type CauseChecks,
+  containersOf,
+  listFor,
+  namedFor,
+  namespaceOf,
+  podsFor,
+} from './cause-scope'
 import { type Evidence, isAlive } from './evidence'
 
 const pendingPods = (e: Evidence, entry: Entry): readonly Pod[] =>
@@ -80,6 +92,16 @@ export const workloadCauseChecks = {
       e.list<Node>('Node').every(({ metadata }) => metadata.labels?.[key] !== value)
     )
   },
+  tooLittle: ({ resource }, e, entry) =>
+    pendingPods(e, entry).some((pod) =>
+      [pod.spec, ...containersOf(pod).map(({ spec }) => spec)].some(
+        ({ resources }) => resources?.requests?.[resource === 'CPU' ? 'cpu' : resource],
+      ),
+    ),
+  quotaDemands: ({ name, resource }, e, entry) =>
+    listFor<ResourceQuota>(e, entry, 'ResourceQuota').some(
+      ({ metadata, spec }) => metadata.name === name && spec?.hard?.[resource] !== undefined,
+    ),
   unschedulable: (_, e, entry) =>
     pendingPods(e, entry).some((pod) => !hasCondition(pod, 'PodScheduled')),
   storage({ sentence }, e, entry) {
