@@ -302,17 +302,10 @@ export class Cluster {
     const failed = [...this.actions.failures.keys()]
     const setup = this.actions.setup.describe()
     const unread = this.#laptopProcess.findUnreadTexts(inputs, files)
-    const state = { changes, deleted, machines, files, failed, pending, ...(unread && { unread }) }
+    const state = { changes, deleted, machines, files, failed, pending, failsUnsimulated: true }
+    const optional = { ...(unread && { unread }), ...(setup && { setup }) }
     const stepsDone = this.stepStatuses?.flatMap(({ step, doneAt }) => (doneAt ? step : []))
-    return {
-      objects,
-      state: {
-        ...state,
-        failsUnsimulated: true,
-        ...(setup && { setup }),
-        ...(stepsDone && { stepsDone }),
-      },
-    }
+    return { objects, state: { ...state, ...optional, ...(stepsDone && { stepsDone }) } }
   }
 
   /** The URLs that programs on the user's computer wait for the host to download. */

@@ -26,6 +26,7 @@ import type {
   ExecResult,
   OomScope,
 } from './cri'
+import { openExecSession } from './exec-session'
 import { type ExecStart, execSync, successfulExec } from './exec-sync'
 import { resolveCommand } from './launch'
 import { writeLogLines } from './log-lines'
@@ -529,21 +530,8 @@ export class RunningContainer implements CgroupOwner, ComputerOwner, ProfileSour
    * cannot start.
    */
   open(request: ExecRequest): StreamSession | string {
-    const session: StreamSession = new StreamSession(
-      () => streams,
-      () => streams?.hangUp(),
-    )
-    const started = this.startExec(request, session)
-    if (!started.ok) return started.why
-    const { streams } = started
-    const { fallback } = this.#computer
-    const { missCount } = fallback
-    started.process.exited.onDone((code) => {
-      const notice = code === 0 ? '' : fallback.explainFailure(missCount)
-      if (notice) session.emit(request.tty ? 'stdout' : 'stderr', notice)
-      session.exited.resolve(code)
-    })
-    return session
+    const start = (sink: OutputSink) => this.startExec(request, sink)
+    return openExecSession(start, request.tty, () => this.#computer.fallback)
   }
 
   attach(guesses: boolean): StreamSession {

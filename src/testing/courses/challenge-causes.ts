@@ -20,6 +20,6 @@ export const challengeCauses: readonly Cause['type'][] = [
   'controllerOff',
   'noQuorum',
   'storage',
-  'crashesBecause',
+  'endsAfterCall',
   'certificateExpired',
 ]

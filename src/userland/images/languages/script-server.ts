@@ -41,8 +41,11 @@ export function* serveScript(process: Process, source: string, explicitPort = 0)
   if (!port && computer.network.sockets.length > 0 && computer.fallback?.isExec(process))
     return yield* runUnknownProgram(process)
   if (!port) return yield* guess(process, process, isLoopbackOnly)
-  const notice = `kubarium: this code isn't simulated. A stand-in listens on its port, ${port}.\n`
-  const gap = guessedGap('program', line, notice)
+  const gap = guessedGap(
+    'program',
+    line,
+    `kubarium: this code isn't simulated. A stand-in listens on its port, ${port}.\n`,
+  )
   computer.recordGuessedProgram?.(gap)
   yield* simulateStartup(process, 20, 300)
   const server = new Server(process)

@@ -13,8 +13,12 @@ export function* refuseTyped(process: Process, name = process.args[0] ?? ''): Ta
   const advice = url.test(process.args.join(' '))
     ? 'To test its URL here, use wget in a busybox container, which kubectl debug can add to a pod.'
     : 'Try it on a real cluster.'
-  const notice = `kubarium: this use of ${name} isn't simulated, so it didn't run. ${advice}\n`
-  yield* printGap(process, refusedGap('program', name, notice))
+  const gap = refusedGap(
+    'program',
+    name,
+    `kubarium: this use of ${name} isn't simulated, so it didn't run. ${advice}\n`,
+  )
+  yield* printGap(process, gap)
   return exitNotRun
 }
 
