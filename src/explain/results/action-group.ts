@@ -16,15 +16,25 @@ import type { Visit } from '../captions/cluster-facts'
 import type { ObjectStore } from '../diagnosis/object-store'
 import { EffectList } from '../effects/effect-list'
 import { typeOf } from '../references/object-type'
+import type { Undoing } from '../statements/action-kinds'
 import type { Subject } from '../statements/kind'
 import { type Mutation, mutationOf } from '../stories/admission-items'
 import { type Change, entryId, mergeChanges, type Verb } from './changes'
 import { Incident, isHarm } from './incident'
 import type { Outcome } from './outcome'
 import { Phases } from './phases'
-import type { Reversal } from './reversals'
 import { Turnover } from './turnover'
 import { VisitTally } from './visit-tally'
+
+/** A controller's write that has undone one of the user's. */
+export interface Reversal {
+  /** The user's write. */
+  readonly input: CauseStep
+  /** The object before that write, or after it if the write created the object. */
+  readonly object: KubeObject
+  readonly actor: string
+  readonly undoing: Undoing
+}
 
 /** A result needs this long without a problem, because a crashing container is briefly ready. */
 const settleTime = seconds(1.5)

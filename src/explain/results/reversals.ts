@@ -11,17 +11,8 @@ import { ownerDeletionOf, type Steps, searchCauses } from '../effects/cause-sear
 import type { Reversed, Undoing } from '../statements/action-kinds'
 import type { MaybeStatement } from '../statements/statement'
 import { changedPaths } from '../stories/field-changes'
-import type { ActionGroup } from './action-group'
+import type { ActionGroup, Reversal } from './action-group'
 import { entryId, replicasOf } from './changes'
-
-export interface Reversal {
-  /** The user's write. */
-  readonly input: CauseStep
-  /** The object before that write, or after it if the write created the object. */
-  readonly object: KubeObject
-  readonly actor: string
-  readonly undoing: Undoing
-}
 
 /** Controllers keep their own records in these fields, and restore them after every `kubectl replace`. */
 const bookkeeping = /^(status|metadata(?!\.labels))/

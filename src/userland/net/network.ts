@@ -2,7 +2,7 @@
 // listening ports.
 
 import type { Certificate } from '../../api/pki/certificate'
-import type { FailedCall } from '../../lab/calls/call'
+
 import type { HopSink } from '../../lab/traffic/hops'
 import type { Future } from '../../sim/task'
 import type { Micros } from '../../sim/time'
@@ -232,7 +232,16 @@ export interface ResolveOptions extends DialOptions {
   readonly trace?: HopSink | undefined
 }
 
-export type UnseenFailure = Omit<FailedCall, 'at' | 'isForRequest'>
+/** A failed call that only its program knows of. The fields are those of the lab's `FailedCall`. */
+export interface UnseenFailure {
+  readonly host: string
+  readonly port: number | undefined
+  readonly isDatabase?: boolean
+  readonly isSocket?: boolean
+  readonly error?: NetworkError
+  readonly status?: number
+  readonly refusal?: string | undefined
+}
 
 export interface Socket {
   readonly protocol: Transport

@@ -15,6 +15,11 @@ import { type Micros, seconds } from '../../../sim/time'
 import { itemsAt } from '../../references/reference'
 import type { ObjectStore } from '../object-store'
 
+/** A server that answers wrongly, or listens on other ports, has finished starting after this long. */
+export const answerTime = seconds(5)
+/** A program that shows no sign of life gets this long to start. */
+export const silenceTime = seconds(90)
+
 export interface PodContainer {
   readonly pod: Pod
   readonly spec: Container

@@ -9,18 +9,20 @@ import type { DiagnosisContext } from '../context'
 import { dependenciesReadyAt, dependencyVerdict } from '../network/calls'
 import { stuck, waiting } from '../verdict'
 import { actionMistake } from './actions'
-import { commandFields, commandLineOf, type PodContainer, statedDelay } from './containers'
+import {
+  answerTime,
+  commandFields,
+  commandLineOf,
+  type PodContainer,
+  silenceTime,
+  statedDelay,
+} from './containers'
 import { lastErrorIn, recentLog, shortenLine } from './log-lines'
 import { missingPage } from './missing-files'
 import { namedPortSource } from './named-ports'
 import { hiddenListener, type Mistake, volumeMistake } from './volume-mistakes'
 
 export type ProbeKind = 'readiness' | 'liveness' | 'startup'
-
-/** A server that answers wrongly, or listens on other ports, has finished starting after this long. */
-export const answerTime = seconds(5)
-/** A program that shows no sign of life gets this long to start. */
-export const silenceTime = seconds(90)
 
 /** The kubelet syncs a pod again after this long or more, which restarts a readiness probe's ticker. */
 const resyncSeconds = 60

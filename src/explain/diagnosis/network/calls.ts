@@ -1,7 +1,7 @@
 // The Services that a container is known to call, and whether those calls can work.
 
 import type { Container, Service } from '../../../api/generated/core-v1'
-import type { KubeObject } from '../../../api/object'
+
 import { callsAnnotation } from '../../../lab/calls/annotation'
 import type { Call, CallSource } from '../../../lab/calls/call'
 import { findCalls } from '../../../lab/calls/find-calls'
@@ -20,6 +20,7 @@ import { callerOf, variableSource } from '../containers/variables'
 import type { DiagnosisContext } from '../context'
 import type { ObjectStore } from '../object-store'
 import { inherit, stuck, worst } from '../verdict'
+import { dnsService } from './dns-service'
 import { serverCallVerdict } from './failed-calls'
 import { runningCallVerdict } from './own-calls'
 import { readySince } from './ready-since'
@@ -141,9 +142,6 @@ export function brokenCallVerdict(
     source,
   )
 }
-
-export const dnsService = ({ objects }: DiagnosisContext): KubeObject | undefined =>
-  objects.get('Service', 'kube-system/kube-dns')
 
 /** False if a command only looks up a Service's name, which resolves without endpoints. */
 function needsPods({ spec }: PodContainer, { metadata, spec: { clusterIP } }: Service): boolean {

@@ -7,7 +7,7 @@ import type { FieldPath, Source } from '../../../lab/diagnosis/diagnosis'
 import type { DiagnosisContext } from '../context'
 import type { PolicyBlock } from '../facts'
 import { fieldSource } from '../verdict'
-import { dnsService } from './calls'
+import { dnsService } from './dns-service'
 import { backendsOf } from './endpoints'
 
 const dnsPort = 53

@@ -24,7 +24,7 @@ import { examinePod } from '../pods/pods'
 import { fieldSource, ok, remark, stuck, waiting, worst } from '../verdict'
 import { sliceWait } from '../workloads/slice-wait'
 import { workloadsOf } from '../workloads/workload-list'
-import { dnsService } from './calls'
+import { dnsService } from './dns-service'
 import {
   type Backend,
   backendsOf,

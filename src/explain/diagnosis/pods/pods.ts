@@ -8,10 +8,15 @@ import { keyOf } from '../../../api/object'
 import { traitsOf } from '../../../lab/diagnosis/causes'
 import type { Verdict } from '../../../lab/diagnosis/diagnosis'
 import { seconds } from '../../../sim/time'
-import { type PodContainer, podContainers, statedDelay } from '../containers/containers'
+import {
+  type PodContainer,
+  podContainers,
+  silenceTime,
+  statedDelay,
+} from '../containers/containers'
 import { crashVerdict, failureVerdict, recurringVerdict } from '../containers/crashes'
 import { failureLineOf } from '../containers/log-lines'
-import { initVerdict, silenceTime, unreadyVerdict } from '../containers/probes'
+import { initVerdict, unreadyVerdict } from '../containers/probes'
 import type { DiagnosisContext } from '../context'
 import { controlPlaneOf } from '../machines/control-plane'
 import { nodeTrouble } from '../machines/machines'
