@@ -98,7 +98,7 @@ describe('the diagnosis', () => {
     ['password', '', false],
   ])("judges %s under a Secret's data, with %s", (value, use, isWrong) => {
     apply(object('Secret', 'login', `data: { word: ${value} }`))
-    const volumes = 'volumes: [{ name: v, secret: { secretName: login } }]'
+    const volumes = `volumes: [${use === mount ? '{ name: v, secret: { secretName: login } }' : ''}]`
     apply(
       object('Pod', 'db', `spec: { ${volumes}, containers: [{ name: a, image: nginx, ${use} }] }`),
     )
