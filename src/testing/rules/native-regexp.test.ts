@@ -14,6 +14,7 @@ const allowed = {
   'api/machinery/names.ts': "a function that anchors the file's own constants",
   'api/schema/structural.ts': 'patterns of the built-in Gateway API schemas',
   'cli/login/kubeadm/extra-volumes.ts': 'one of two fixed field names',
+  'explain/diagnosis/network/client-settings.ts': "the constants of the file's own table",
   'hosts/engine/download/shorten-index.ts': 'fixed field names and an indentation of spaces',
   'lab/calls/data-directory.ts': 'fixed names of settings',
   'lessons/recording/effect-goals.ts': 'escaped names of variables, which repeat nothing',
@@ -21,6 +22,7 @@ const allowed = {
   'ui/app/offline/versions.ts': '`caches.match` takes a URL',
   'ui/editor/edits/correction.ts': 'an escaped word, which repeats nothing',
   'userland/images/languages/listen-call.ts': "the constants of the file's own table",
+  'userland/images/languages/route-list.ts': "a variable's name, which repeats nothing",
   'what-if/trials/data/scripts.ts': 'fixed names of variables',
 }
 

@@ -43,10 +43,11 @@ export function missingSetting(
   const { names, references } = settings[setting]
   const line = commandLineOf(spec)
   const variables = variablesIn(context, container)
-  const isSetByScript = (name: string) => new RegExp(`(?<![$\\w{])${name}\\b`).test(line)
+  // A script that has a name without a dollar sign may set that variable itself.
+  const bareWords: readonly string[] = line.match(/(?<![$\w{])\w+/g) ?? []
   const used = Array.from(line.matchAll(references), ([, name = '']) => name)
   for (const name of [...used, ...names]) {
-    if (implicitVariable.test(name) || isSetByScript(name)) continue
+    if (implicitVariable.test(name) || bareWords.includes(name)) continue
     const variable = variables.find(({ key }) => key === name)
     if (variable && isEmpty(container, variable))
       return { reason: `${name} is empty.`, source: variableSource(context, container, variable) }
