@@ -1,4 +1,4 @@
-// Records when a workload was down, so that the timeline shows it even if nobody visits the app.
+// Records when a workload was down, so that the timeline shows it even if the app has no visitors.
 
 import { isDown } from '../../lab/diagnosis/alarms'
 import type { Diagnosis } from '../../lab/diagnosis/diagnosis'

@@ -42,7 +42,7 @@ export function loginVerdict(
   const isKnownPassword = accounts.some(({ value }) => value === password?.value)
   const isUserWrong = noun !== 'database' && !isKnownUser && (!named || isKnownPassword)
   const variable = noun === 'database' || name?.endsWith('\n') || isUserWrong ? named : password
-  // A password may have a dollar sign by chance, so only a whole reference counts.
+  // A password can contain a dollar sign, so the value must be a variable reference and nothing else.
   const [reference] = /(?<==)\$[({]?\w+[)}]?$/.exec(variable?.line ?? '') ?? []
   const unexpanded = unexpandedVerdict(context, container, reference)
   if (unexpanded) return unexpanded

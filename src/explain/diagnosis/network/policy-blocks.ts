@@ -67,7 +67,7 @@ function wrongField(
 ): FieldPath {
   const { direction, port } = connection
   const rules = policy.spec[direction] ?? []
-  // A rule with one field matches by chance, unless it is the only one that could be meant.
+  // Clearing the only field of a rule allows everything, which blames it only if there is no other rule.
   const isOnlyRule = rules.length === 1 && port !== dnsPort
   for (const field of ['ports', direction === 'ingress' ? 'from' : 'to']) {
     const index = rules.findIndex((rule) => {

@@ -18,7 +18,7 @@ const webServers = [
 /** A path that differs from a server's directory by this many letters or fewer is a typo. */
 const typoDistanceMax = 2
 
-/** Undefined if each volume with the user's files is mounted where it can be meant to be. */
+/** Finds a volume that no container mounts, or pages that are mounted outside the document root. */
 export function unreadVolumeRemark(context: DiagnosisContext, pod: Pod): Verdict | undefined {
   if (!pod.spec.volumes?.length) return undefined
   const containers = podContainers(pod)
