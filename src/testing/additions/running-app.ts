@@ -1,12 +1,12 @@
 // A cluster in which a user applies one file, takes the remedies that Add relies on, and visits the app.
 import { ok } from 'node:assert/strict'
-import { LIVE_KINDS } from '../../additions/offers'
 import type { KubeObject, ResourceRef } from '../../api/object'
 import { apiVersionOf } from '../../api/object'
 import * as resources from '../../api/resources'
 import type { Entry } from '../../lab/diagnosis/diagnosis'
 import { formatDiagnosis } from '../../lab/diagnosis/text'
 import type { ClusterSpec } from '../../lab/spec/spec'
+import { LIVE_KINDS } from '../../manifest/additions/offers'
 import { minutes, seconds } from '../../sim/time'
 import { findObstacles } from '../../transfer/remedies/find-obstacles'
 import { appStateOf } from '../fixtures/fix-all'

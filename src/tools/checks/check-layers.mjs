@@ -20,7 +20,7 @@ const knownCycles = {
   'src/ui/base/controls/menu-button.tsx': 2,
   'src/ui/commands/access/forbidden-help.tsx': 2,
   'src/ui/commands/dialog-state.ts': 2,
-  'src/ui/commands/manifest/field-path.ts': 2,
+  'src/manifest/parse/field-path.ts': 2,
   'src/ui/kinds/wire/wire-view.ts': 2,
   'src/ui/session/objects/cluster-store.ts': 3,
   'src/ui/session/owners/session.ts': 3,

@@ -13,7 +13,7 @@ const table = {
     'engine/(client|(attached|waiting)-client|delayed-transport|lab-calls|protocol|request-handler)',
     'engine/(apply-copy|download/(clone|github|own-files|route)|trial-worker)',
     'what-if/(cluster-changes|fixes|pool|report|run-report|shortcut|text|trial)',
-    'additions',
+    'manifest',
     'class',
     'workshops',
     'lessons',
@@ -82,9 +82,9 @@ const table = {
     'sim/time',
   ],
 
-  'what-if': ['additions', 'cluster', 'transfer', 'lab', 'client', 'api', 'sim'],
+  'what-if': ['manifest/additions', 'cluster', 'transfer', 'lab', 'client', 'api', 'sim'],
 
-  additions: ['explain', 'lab', 'api'],
+  manifest: ['explain', 'lab', 'api'],
 
   site: [],
 

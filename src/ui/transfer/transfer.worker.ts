@@ -1,10 +1,10 @@
 // The Web Worker behind `TransferClient`.
 import type { KubeObject } from '../../api/object'
+import { toYaml } from '../../manifest/write/to-yaml'
 import { decodeText } from '../../std/decode-text'
 import { planCopy } from '../../transfer/copy/plan-copy'
 import { copyNamespaces } from '../../transfer/copy/sources'
 import { exportManifests } from '../../transfer/export/export-manifests'
-import { toYaml } from '../commands/manifest/to-yaml'
 import { parseDump } from './copy/parse-dump'
 import type { TransferCalls, TransferRequest, TransferResponse } from './worker-protocol'
 

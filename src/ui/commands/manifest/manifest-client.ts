@@ -1,8 +1,6 @@
 import type { ProviderName } from '../../../lab/spec/spec'
-import { startWorker } from '../../../site/workers'
-import type { FormatResult } from './format-manifest'
-import { loadSchema } from './kubernetes-schema'
-import workerUrl from './manifest.worker?worker&url'
+import { loadSchema } from '../../../manifest/parse/kubernetes-schema'
+import type { ParsedManifest, TextRange } from '../../../manifest/parse/parse-manifest'
 import type {
   AnnotatedManifest,
   FieldRef,
@@ -13,8 +11,10 @@ import type {
   ReviewedDocument,
   WriteRequest,
   Written,
-} from './manifest-protocol'
-import type { ParsedManifest, TextRange } from './parse-manifest'
+} from '../../../manifest/protocol'
+import type { FormatResult } from '../../../manifest/write/format-manifest'
+import { startWorker } from '../../../site/workers'
+import workerUrl from './manifest.worker?worker&url'
 
 const TIMEOUT_MS = 15_000
 const TIMEOUT_MESSAGE = "Couldn't read the manifest in time. Nothing was changed. Try again."

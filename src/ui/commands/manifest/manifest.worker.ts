@@ -1,16 +1,16 @@
 // The Web Worker behind `ManifestClient`.
-import { findNotes } from './find-notes'
-import { formatManifest } from './format-manifest'
+import { findNotes } from '../../../manifest/notes/find-notes'
+import { type Manifest, parseManifest } from '../../../manifest/parse/parse-manifest'
 import type {
   ManifestQuery,
   ManifestReply,
   ManifestRequest,
   ManifestResults,
-} from './manifest-protocol'
-import { type Manifest, parseManifest } from './parse-manifest'
-import { textReviewer } from './repair/review-text'
-import { toYaml } from './to-yaml'
-import { writePlan } from './write-plan'
+} from '../../../manifest/protocol'
+import { textReviewer } from '../../../manifest/repair/review-text'
+import { formatManifest } from '../../../manifest/write/format-manifest'
+import { toYaml } from '../../../manifest/write/to-yaml'
+import { writePlan } from '../../../manifest/write/write-plan'
 
 let manifest: Manifest | undefined
 let review: ReturnType<typeof textReviewer> | undefined

@@ -2,9 +2,9 @@
 import type { KubeObject } from '../../../api/object'
 import { findLine } from '../../../lab/lessons/shown-line'
 import type { ShownLine, StageDirection } from '../../../lab/lessons/stage-direction'
+import { parseManifest } from '../../../manifest/parse/parse-manifest'
 import { closeUpOfPicture, type Pictured, ruleOfPicture } from '../show-picture'
 import { linePictures } from './line-pictures'
-import { parseManifest } from './parse-manifest'
 
 /** Undefined if the line has no picture. */
 function pictureOfLine({ fileText = '', search }: ShownLine): Pictured | undefined {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '../../../api/object'
 import type { ObjectOutcome } from '../../../client/connection'
-import { parseManifest } from '../manifest/parse-manifest'
+import { parseManifest } from '../../../manifest/parse/parse-manifest'
 import { objectArgs } from '../objects/object-args'
 import { interpretDryRun } from './dry-run'
 import { notesOf } from './notes'

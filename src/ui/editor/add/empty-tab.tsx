@@ -1,4 +1,4 @@
-import { offersFor } from '../../../additions/offers'
+import { offersFor } from '../../../manifest/additions/offers'
 import { groupBy } from '../../../std/group-by'
 import { useSession } from '../../session/owners/contexts'
 import { useHasRemedies } from '../../session/work/has-remedies'

@@ -1,7 +1,8 @@
 // Arranges the offers of a file and its objects as the menu Add.
-import type { Offer } from '../../../additions/addition'
-import { offersFor } from '../../../additions/offers'
+
 import { referencesOf } from '../../../explain/references/references'
+import type { Offer } from '../../../manifest/additions/addition'
+import { offersFor } from '../../../manifest/additions/offers'
 import { groupBy } from '../../../std/group-by'
 import type { MenuAction } from '../../commands/action-popover'
 import type { ReadFile } from './read-file'

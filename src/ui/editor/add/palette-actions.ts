@@ -1,6 +1,6 @@
-import type { Offer } from '../../../additions/addition'
-import { offersFor } from '../../../additions/offers'
 import type { KubeObject } from '../../../api/object'
+import type { Offer } from '../../../manifest/additions/addition'
+import { offersFor } from '../../../manifest/additions/offers'
 import type { PageAction } from '../../commands/action'
 import type { Session } from '../../session/owners/session'
 import { isAddOffered } from '../../session/work/add-menu'

@@ -1,9 +1,10 @@
 // Turns the editor's files and the cluster into what the additions read.
-import type { App } from '../../../additions/addition'
-import { LIVE_KINDS } from '../../../additions/offers'
+
 import type { KubeObject } from '../../../api/object'
 import { stepFiles } from '../../../lessons/format/moves'
-import type { ManifestError } from '../../commands/manifest/parse-manifest'
+import type { App } from '../../../manifest/additions/addition'
+import { LIVE_KINDS } from '../../../manifest/additions/offers'
+import type { ManifestError } from '../../../manifest/parse/parse-manifest'
 import { idOf } from '../../kinds/graph/node-id'
 import { graphOf } from '../../kinds/graph/source'
 import { reflectOtherKinds } from '../../session/objects/other-kinds'

@@ -1,6 +1,7 @@
 // Writes an addition into its tab, as one step of the editor's undo and of the page's.
-import type { Offer, Plan } from '../../../additions/addition'
+
 import type { KubeObject } from '../../../api/object'
+import type { Offer, Plan } from '../../../manifest/additions/addition'
 import { groupBy } from '../../../std/group-by'
 import { setDialog } from '../../commands/dialog-state'
 import { notifyDone } from '../../commands/undo-history'

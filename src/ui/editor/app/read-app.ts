@@ -1,8 +1,8 @@
 // Parses the files of an app for the editor's actions, which report errors by file and line.
 import type { AppManifests } from '../../../lab/inspections/charts'
+import { NOT_AN_OBJECT } from '../../../manifest/parse/syntax-error'
 import { joinPath } from '../../../std/go-path'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
-import { NOT_AN_OBJECT } from '../../commands/manifest/syntax-error'
 import type { Session } from '../../session/owners/session'
 import { saveChartTabs } from '../chart/charts'
 import type { FileRange, Message } from '../run/message'

@@ -5,14 +5,14 @@ import type { KubeObject } from '../../../api/object'
 import { typeOf } from '../../../explain/references/object-type'
 import { callsAnnotation } from '../../../lab/calls/annotation'
 import { behaviorAnnotation } from '../../../lab/calls/behavior'
-import { type Fields, fieldOf, isPlainObject } from '../../../std/plain-object'
 import {
   definitionOf,
   loadSchema,
   resolveNode,
   type SchemaData,
   type SchemaNode,
-} from '../../commands/manifest/kubernetes-schema'
+} from '../../../manifest/parse/kubernetes-schema'
+import { type Fields, fieldOf, isPlainObject } from '../../../std/plain-object'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { idOf } from '../../kinds/graph/node-id'
 import { customKindFor } from '../../session/objects/object-path'

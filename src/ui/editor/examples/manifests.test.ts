@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { examples } from '../../../lessons/examples/catalog'
-import { formatManifest } from '../../commands/manifest/format-manifest'
+import { formatManifest } from '../../../manifest/write/format-manifest'
 
 it.each(examples)('$id has a title and a hint above its manifest', ({ title, watch, yaml }) => {
   expect(title).toMatch(/^[^#]*[^#.]$/)

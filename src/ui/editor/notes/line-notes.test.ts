@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Entry } from '../../../lab/diagnosis/diagnosis'
-import { parseManifest } from '../../commands/manifest/parse-manifest'
+import { parseManifest } from '../../../manifest/parse/parse-manifest'
 import { readDrafts } from '../drafts/read-drafts'
 import { lineNotes } from './line-notes'
 

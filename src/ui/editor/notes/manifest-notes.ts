@@ -1,5 +1,5 @@
+import type { AnnotatedManifest } from '../../../manifest/protocol'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
-import type { AnnotatedManifest } from '../../commands/manifest/manifest-protocol'
 import { balancerProvider } from '../../kinds/service/provider'
 import type { Session } from '../../session/owners/session'
 

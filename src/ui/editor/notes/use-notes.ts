@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
+import type { AnnotatedManifest } from '../../../manifest/protocol'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
-import type { AnnotatedManifest } from '../../commands/manifest/manifest-protocol'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { useAll } from '../../session/sources/hooks'
 import { editorDefinitionsStore } from '../monaco/definitions'

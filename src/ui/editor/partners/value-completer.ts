@@ -3,7 +3,7 @@
 import type { KubeObject } from '../../../api/object'
 import { templateOf } from '../../../explain/references/pod-template'
 import type { FieldPath } from '../../../lab/diagnosis/diagnosis'
-import { loadSchema } from '../../commands/manifest/kubernetes-schema'
+import { loadSchema } from '../../../manifest/parse/kubernetes-schema'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { idOf } from '../../kinds/graph/node-id'
 import { decodeObject } from '../drafts/read-drafts'

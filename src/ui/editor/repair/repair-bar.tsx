@@ -1,7 +1,7 @@
 // Offers the repair of the active tab's slip, or else a nearer value, below its text.
 import { useEffect, useState } from 'react'
+import type { LineEdit } from '../../../manifest/protocol'
 import { Button } from '../../base/controls/button'
-import type { LineEdit } from '../../commands/manifest/manifest-protocol'
 import { useSession } from '../../session/owners/contexts'
 import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
 import { editorLinkOf } from '../../session/work/editor-link'

@@ -1,7 +1,8 @@
 // Points the errors of an action at the slips that have caused them.
+
+import type { ManifestError, TextRange } from '../../../manifest/parse/parse-manifest'
+import type { LineEdit, ReviewedDocument } from '../../../manifest/protocol'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
-import type { LineEdit, ReviewedDocument } from '../../commands/manifest/manifest-protocol'
-import type { ManifestError, TextRange } from '../../commands/manifest/parse-manifest'
 import { appendHint } from '../run/hints'
 import type { Message } from '../run/message'
 import { rangeOfEdit } from '../text/text-editor'

@@ -1,5 +1,5 @@
 // Chooses what the editor offers of a text's review.
-import type { LineEdit, ReviewedDocument } from '../../commands/manifest/manifest-protocol'
+import type { LineEdit, ReviewedDocument } from '../../../manifest/protocol'
 import type { Offer } from '../text/text-editor'
 
 export interface Review {

@@ -1,6 +1,6 @@
 import type { CommandResult, LineNote } from '../../../lab/commands/commands'
 import { parseDockerfile } from '../../../lab/commands/dockerfile'
-import type { TextRange } from '../../commands/manifest/parse-manifest'
+import type { TextRange } from '../../../manifest/parse/parse-manifest'
 import { unpulledContainers } from '../../kinds/pod/container-view'
 import type { Session } from '../../session/owners/session'
 import type { Tab } from '../tabs/tab-storage'

@@ -1,14 +1,14 @@
-import { closestWord } from '../../../std/closest-word'
-import { childAt } from '../../../std/plain-object'
-import { CURLY_QUOTES } from '../../commands/manifest/curly-quotes'
-import type { FieldPath, FieldProblem } from '../../commands/manifest/field-path'
+import { CURLY_QUOTES } from '../../../manifest/parse/curly-quotes'
+import type { FieldPath, FieldProblem } from '../../../manifest/parse/field-path'
 import {
   definitionOf,
   resolveNode,
   type SchemaData,
   type SchemaNode,
   versionsOf,
-} from '../../commands/manifest/kubernetes-schema'
+} from '../../../manifest/parse/kubernetes-schema'
+import { closestWord } from '../../../std/closest-word'
+import { childAt } from '../../../std/plain-object'
 
 /** Appends a suggested fix to the API server's error message, if one is known. */
 export function withHint(problem: FieldProblem, object: unknown, schema: SchemaData): FieldProblem {

@@ -1,7 +1,7 @@
 import type { ObjectOutcome } from '../../../client/connection'
+import { withSecondApply } from '../../../manifest/parse/new-definitions'
 import { formatCommandLine } from '../../../std/command-line'
 import { type SimulatedProgram, startProgram } from '../../commands/kubectl'
-import { withSecondApply } from '../../commands/manifest/new-definitions'
 import { parseStderr } from '../../commands/program'
 import type { ManifestObject, Write } from '../../commands/review/write'
 import { shellHistoryStore } from '../../commands/shell/shell-history'

@@ -1,10 +1,10 @@
-import { composeAdvice, isComposeText } from '../../../transfer/app/compose'
-import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import type {
   ManifestDocument,
   ManifestError,
   TextRange,
-} from '../../commands/manifest/parse-manifest'
+} from '../../../manifest/parse/parse-manifest'
+import { composeAdvice, isComposeText } from '../../../transfer/app/compose'
+import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import type { LineSpan } from '../text/text-editor'
 import type { Message } from './message'
 

@@ -3,10 +3,10 @@ import {
   type FieldProblem,
   fieldProblems,
   isImmutableError,
-} from '../../commands/manifest/field-path'
-import { loadSchema } from '../../commands/manifest/kubernetes-schema'
-import type { FieldRef } from '../../commands/manifest/manifest-protocol'
-import { definitionIn } from '../../commands/manifest/new-definitions'
+} from '../../../manifest/parse/field-path'
+import { loadSchema } from '../../../manifest/parse/kubernetes-schema'
+import { definitionIn } from '../../../manifest/parse/new-definitions'
+import type { FieldRef } from '../../../manifest/protocol'
 import { withHint } from './hints'
 import type { Message } from './message'
 import type { LocatedObject } from './objects'

@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useEffectEvent, useState } from 'react'
+import type { Note } from '../../../manifest/notes/find-notes'
 import { small } from '../../base/window-width'
 import { setDialog } from '../../commands/dialog-state'
-import type { Note } from '../../commands/manifest/find-notes'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { followNextInput } from '../../commands/story'
 import { DATA_IS_GONE, outdateUndo } from '../../commands/undo-history'

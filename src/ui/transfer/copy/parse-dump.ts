@@ -1,7 +1,7 @@
 // Parses the output of `kubectl get -o yaml` or `-o json`.
 import type { KubeObject } from '../../../api/object'
+import { defaultLimits, parseManifest } from '../../../manifest/parse/parse-manifest'
 import { isPlainObject } from '../../../std/plain-object'
-import { defaultLimits, parseManifest } from '../../commands/manifest/parse-manifest'
 
 /** A part of a file that can be parsed alone. `line` is the number of lines before it. */
 interface Part {

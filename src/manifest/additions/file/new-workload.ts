@@ -1,0 +1,72 @@
+// What all new workloads share: their namespace, a free name, and what the namespace demands.
+
+import type { LimitRange, ResourceQuota, Service } from '../../../api/generated/core-v1'
+import { typeOf } from '../../../explain/references/object-type'
+import { predictLabels, WORKLOAD_TYPES } from '../../../explain/references/pod-template'
+import type { Metadata } from '../builders'
+import { type Entry, firstFree, noted, plain } from '../draft'
+import type { Survey } from '../survey'
+import { usualResources } from '../workload/resources'
+
+/** The last Namespace of the file, or else the namespace of its last object. */
+export function namespaceOfFile({ app }: Survey): string {
+  const declared = app.file.findLast((object) => typeOf(object) === 'Namespace')
+  const used = app.file.findLast(({ metadata }) => metadata.namespace)
+  return declared?.metadata.name ?? used?.metadata.namespace ?? app.defaultNamespace
+}
+
+/** Its name is also its pods' label `app`, which no other pod may have, and no Service may select. */
+export function workloadMetadata(survey: Survey, base: string): Metadata {
+  const namespace = namespaceOfFile(survey)
+  const workloads = WORKLOAD_TYPES.flatMap((type) => survey.all(type, namespace))
+  const services = survey.all<Service>('Service', namespace)
+  const taken = new Set([
+    ...[...workloads, ...services].map(({ metadata }) => metadata.name),
+    ...workloads.map((workload) => predictLabels(workload)[0]?.app),
+    ...services.map(({ spec }) => spec?.selector?.app),
+  ])
+  return survey.metadata(
+    firstFree(base, (name) => taken.has(name)),
+    [],
+    namespace,
+  )
+}
+
+/** A quota refuses a pod without resources, and a LimitRange's default may be too small for it. */
+export function podSpecOf(survey: Survey, container: object): object {
+  const namespace = namespaceOfFile(survey)
+  const limited = [
+    ...survey.all<ResourceQuota>('ResourceQuota', namespace).map(({ spec }) => spec?.hard),
+    ...survey
+      .all<LimitRange>('LimitRange', namespace)
+      .flatMap(({ spec }) => spec?.limits?.map((limit) => limit.default) ?? []),
+  ]
+  const isLimited = limited.some((one) => /cpu|memory/.test(Object.keys(one ?? {}).join()))
+  const resources = isLimited
+    ? noted('This namespace limits CPU and memory', usualResources(plain(container)))
+    : undefined
+  return { containers: [{ ...container, resources }] }
+}
+
+interface Description extends Pick<Entry, 'id' | 'label' | 'term' | 'submenu'> {
+  /** The workload's name. By default, the id. */
+  readonly name?: string
+  readonly note: string
+  readonly container: object
+}
+
+/** Returns the addition of one workload, whose kind is its `term`. */
+export const workloadAddition =
+  (
+    { name, note, container, ...entry }: Description,
+    build: (metadata: Metadata, podSpec: object) => object,
+  ) =>
+  (survey: Survey): Entry => ({
+    ...entry,
+    kinds: [entry.term],
+    draft() {
+      const metadata = workloadMetadata(survey, name ?? entry.id)
+      const summary = `the ${entry.term} ${plain(metadata.name)}`
+      return { objects: [noted(note, build(metadata, podSpecOf(survey, container)))], summary }
+    },
+  })

@@ -1,0 +1,36 @@
+import type { Deployment } from '../../../api/generated/apps-v1'
+import { object } from '../builders'
+import { blank, type Entry, noted } from '../draft'
+import type { Survey } from '../survey'
+
+/** Leaves room for a rollout, and for the app to grow. */
+const countAbove = (count: number, least: number) => blank(`${Math.max(least, count * 2)}`)
+
+export function quota(survey: Survey, namespace: string, index: number): Entry {
+  const [existing] = survey.all('ResourceQuota', namespace)
+  return {
+    id: 'quota',
+    label: 'A quota',
+    term: 'ResourceQuota',
+    kinds: ['ResourceQuota'],
+    disabled: existing && `It has the quota ${existing.metadata.name}`,
+    draft() {
+      const count = (type: string) => survey.all(type, namespace).length
+      const planned = survey.workloads
+        .filter((workload) => workload.namespace === namespace)
+        .reduce((sum, { object }) => sum + ((object as Deployment).spec?.replicas ?? 1), 0)
+      const hard = noted('The most objects of each kind', {
+        pods: countAbove(Math.max(planned, count('Pod')), 30),
+        services: countAbove(count('Service'), 10),
+        persistentvolumeclaims: countAbove(count('PersistentVolumeClaim'), 10),
+      })
+      const metadata = survey.metadata('counts', ['ResourceQuota'], namespace)
+      const added = object('v1', 'ResourceQuota', metadata, { spec: { hard } })
+      return {
+        objects: [noted('Limits what the namespace can hold', added)],
+        after: index,
+        summary: `a quota to ${namespace}`,
+      }
+    },
+  }
+}

@@ -1,0 +1,36 @@
+// The ways in that are a Service's own type.
+import type { Service } from '../../../api/generated/core-v1'
+import { type Entry, noted } from '../draft'
+import { blockingPolicy } from '../policies'
+import type { Survey } from '../survey'
+
+const types = [
+  { id: 'node-port', noun: 'node port', term: 'NodePort', note: 'Opens a port on every node' },
+  {
+    id: 'load-balancer',
+    noun: 'load balancer',
+    term: 'LoadBalancer',
+    note: 'Asks for an address outside the cluster',
+  },
+]
+
+function refusalOf(survey: Survey, service: Service, wanted: string): string | undefined {
+  const { type, clusterIP } = service.spec ?? {}
+  if (type === wanted || type === 'LoadBalancer') return 'It has one already'
+  if (type === 'ExternalName') return 'It is only another name'
+  if (clusterIP === 'None') return 'A headless Service has no address'
+  const [policy] = survey.workloadsOf(service).flatMap((one) => blockingPolicy(survey, one) ?? [])
+  return policy && `The policy ${policy.metadata.name} keeps visitors out`
+}
+
+export const serviceTypes = (survey: Survey, service: Service, index: number): readonly Entry[] =>
+  types.map(({ id, noun, term, note }) => ({
+    id,
+    label: `A ${noun}`,
+    term,
+    disabled: refusalOf(survey, service, term),
+    draft: () => ({
+      fields: [{ object: index, path: ['spec', 'type'], value: noted(note, term) }],
+      summary: `a ${noun} to ${service.metadata.name}`,
+    }),
+  }))

@@ -1,0 +1,117 @@
+// Looks up the app's objects: those of the open files first, and then the cluster's.
+import type { ConfigMap, Secret, Service } from '../../api/generated/core-v1'
+import { containersOf } from '../../api/machinery/pod-containers'
+import { serviceSelects } from '../../api/machinery/service-selector'
+import { type KubeObject, keyOf } from '../../api/object'
+import { typeOf } from '../../explain/references/object-type'
+import { referencesOf } from '../../explain/references/references'
+import type { Caller } from '../../lab/calls/call'
+import { findCalls } from '../../lab/calls/find-calls'
+import { groupBy } from '../../std/group-by'
+import type { App } from './addition'
+import type { Metadata } from './builders'
+import { blank, firstFree } from './draft'
+import { type Workload, workloadOf } from './workload'
+
+/** Leaves room for a number, and for what a CronJob or a StatefulSet appends. */
+const nameLengthMax = 48
+
+export class Survey {
+  readonly app: App
+  /** The workloads of the open files that have a container. */
+  readonly workloads: readonly Workload[]
+  readonly #byType: ReadonlyMap<string, readonly KubeObject[]>
+  readonly #byId = new Map<string, KubeObject>()
+  /** The Services that each workload calls. Finding them reads all its configuration. */
+  readonly #callsCache = new Map<Workload, ReadonlySet<string>>()
+
+  constructor(app: App) {
+    this.app = app
+    const declared = [...app.file, ...app.otherFiles]
+    for (const object of [...declared, ...app.live]) {
+      const id = `${typeOf(object)} ${keyOf(object)}`
+      if (!this.#byId.has(id)) this.#byId.set(id, object)
+    }
+    this.#byType = groupBy([...this.#byId.values()], typeOf)
+    this.workloads = declared.flatMap(
+      (object, at) => workloadOf(object, at < app.file.length ? at : undefined) ?? [],
+    )
+  }
+
+  /** Without a namespace, returns the objects of all namespaces. */
+  all<T extends KubeObject>(type: string, namespace?: string): readonly T[] {
+    const objects = (this.#byType.get(type) ?? []) as readonly T[]
+    return namespace ? objects.filter(({ metadata }) => metadata.namespace === namespace) : objects
+  }
+
+  find<T extends KubeObject>(type: string, name: string, namespace?: string): T | undefined {
+    return this.#byId.get(`${type} ${namespace ? `${namespace}/` : ''}${name}`) as T | undefined
+  }
+
+  /** The cluster's version of an object. Undefined if it hasn't been applied. */
+  live<T extends KubeObject>(object: T): T | undefined {
+    const isSame = (one: KubeObject) => one.kind === object.kind && keyOf(one) === keyOf(object)
+    return this.app.live.find(isSame) as T | undefined
+  }
+
+  /** Returns a name like `base` that no object of these types has. */
+  freeName(base: string, types: readonly string[], namespace?: string): string {
+    const label = base.replaceAll('.', '-').slice(0, nameLengthMax).replace(/-+$/, '')
+    return firstFree(label, (name) => types.some((type) => this.find(type, name, namespace)))
+  }
+
+  /** Returns the metadata of a new object, whose name is a blank. */
+  metadata(base: string, types: readonly string[], namespace: string): Metadata {
+    const name = blank(this.freeName(base, types, namespace))
+    return { name, namespace: namespace === this.app.defaultNamespace ? undefined : namespace }
+  }
+
+  servicesOf({ namespace, labels }: Workload): readonly Service[] {
+    return this.all<Service>('Service').filter((one) => serviceSelects(one, { namespace, labels }))
+  }
+
+  workloadsOf(service: Service): readonly Workload[] {
+    return this.workloads.filter((workload) => serviceSelects(service, workload))
+  }
+
+  /** Returns the objects of a type in the target's namespace that name it. */
+  referrers(type: string, target: KubeObject): readonly KubeObject[] {
+    const { name, namespace } = target.metadata
+    return this.all(type, namespace).filter((object) =>
+      [...referencesOf(object)].some(
+        (one) => 'type' in one && one.type === target.kind && one.name === name,
+      ),
+    )
+  }
+
+  callerOf({ namespace, metadata, spec, main }: Workload, container = main): Caller {
+    return {
+      namespace,
+      metadata,
+      spec,
+      container,
+      configMap: (name) => this.find<ConfigMap>('ConfigMap', name, namespace),
+      secret: (name) => this.find<Secret>('Secret', name, namespace),
+    }
+  }
+
+  /** Returns the workloads whose configuration names a Service of this one. */
+  callersOf(workload: Workload): readonly Workload[] {
+    const keys = this.servicesOf(workload).map(keyOf)
+    const calls = (other: Workload) => keys.some((key) => this.#callsOf(other).has(key))
+    return this.workloads.filter((other) => other !== workload && calls(other))
+  }
+
+  #callsOf(workload: Workload): ReadonlySet<string> {
+    const cached = this.#callsCache.get(workload)
+    if (cached) return cached
+    const keys = containersOf(workload.spec)
+      .flatMap((one) => findCalls(this.callerOf(workload, one), this.all<Service>('Service')))
+      .flatMap(({ target }) =>
+        target.type === 'service' ? `${target.namespace}/${target.name}` : [],
+      )
+    const calls = new Set(keys)
+    this.#callsCache.set(workload, calls)
+    return calls
+  }
+}

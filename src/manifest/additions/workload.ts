@@ -1,0 +1,101 @@
+// A workload or a pod, with what the additions need to know of it.
+import type { Deployment, StatefulSet } from '../../api/generated/apps-v1'
+import type { Container, PodSpec } from '../../api/generated/core-v1'
+import type { LabelSelector } from '../../api/generated/meta-v1'
+import type { Labels } from '../../api/machinery/selectors'
+import type { KubeObject } from '../../api/object'
+import { templateOf } from '../../explain/references/pod-template'
+import type { Caller } from '../../lab/calls/call'
+import { isWithin } from '../../lab/calls/data-directory'
+import { findServer, type Product } from '../../lab/calls/store-products'
+import type { FieldPath } from './addition'
+import { firstFree } from './draft'
+import { webServerOf } from './images'
+
+export interface Workload {
+  readonly object: KubeObject
+  /** Its index in the file. Undefined if another file has it. */
+  readonly index: number | undefined
+  readonly kind: string
+  readonly name: string
+  readonly namespace: string
+  /** That of its pods. */
+  readonly metadata: Caller['metadata']
+  readonly labels: Labels
+  /** The labels that tell its pods from others. Empty if they have none. */
+  readonly selector: Labels
+  readonly spec: PodSpec
+  readonly templatePath: FieldPath
+  readonly specPath: FieldPath
+  /** The database, or else the first container with a port, or else the first. */
+  readonly main: Container
+  readonly mainPath: FieldPath
+  /** Undefined unless it is a database, a broker or a cache. */
+  readonly store: Product | undefined
+  /** The TCP port of `main`. Undefined if neither the manifest nor the image gives one. */
+  readonly port: number | undefined
+  /** Whether its pods are meant to finish. */
+  readonly isBatch: boolean
+}
+
+/** Undefined for another kind, and for a workload without a container. */
+export function workloadOf(object: KubeObject, index?: number): Workload | undefined {
+  const { spec, path = [], metadata = {} } = templateOf(object) ?? {}
+  const [first] = spec?.containers ?? []
+  if (!spec || !first) return undefined
+  const { kind = '' } = object
+  const server = findServer(spec.containers)
+  const main = server?.container ?? spec.containers.find(declaredPort) ?? first
+  const { labels = {} } = metadata as Caller['metadata']
+  const { matchLabels = {} }: LabelSelector = (object as Deployment).spec?.selector ?? {}
+  return {
+    object,
+    index,
+    kind,
+    name: object.metadata.name,
+    namespace: object.metadata.namespace ?? 'default',
+    metadata,
+    labels,
+    selector: Object.keys(matchLabels).length > 0 ? matchLabels : labels,
+    spec,
+    templatePath: path,
+    specPath: [...path, 'spec'],
+    main,
+    mainPath: [...path, 'spec', 'containers', spec.containers.indexOf(main)],
+    store: server?.product,
+    port: declaredPort(main) ?? server?.product.port ?? webServerOf(main)?.port,
+    isBatch: kind.endsWith('Job') || /Never|OnFailure/.test(spec.restartPolicy ?? ''),
+  }
+}
+
+const idleCommand =
+  /^(\S*sh -c )?(while (true|:); do )?(sleep [\w.]+|tail -f \/dev\/null)(; ?done;?)?$/
+
+/** Undefined also if the container only sleeps, because then nothing listens on its ports. */
+function declaredPort({ ports = [], command = [], args = [] }: Container): number | undefined {
+  if (idleCommand.test([command, args].flat().join(' ').trim())) return undefined
+  return ports.find(({ containerPort, protocol = 'TCP' }) => containerPort && protocol === 'TCP')
+    ?.containerPort
+}
+
+/** Returns its pods' spec, with the volumes that a StatefulSet's claim templates become. */
+export function withClaimTemplates({ object, spec }: Workload): PodSpec {
+  const claims = ((object as StatefulSet).spec?.volumeClaimTemplates ?? []).map(({ metadata }) => {
+    const name = metadata?.name ?? ''
+    return { name, persistentVolumeClaim: { claimName: name } }
+  })
+  return { ...spec, volumes: [...claims, ...(spec.volumes ?? [])] }
+}
+
+/** Returns a name for a new volume, and a path for it that the main container has free. */
+export function freeMount(workload: Workload, name: string, path: string) {
+  const { volumes = [] } = withClaimTemplates(workload)
+  const paths = (workload.main.volumeMounts ?? []).map((one) => one.mountPath.replace(/\/+$/, ''))
+  return {
+    name: firstFree(name, (free) => volumes.some((volume) => volume.name === free)),
+    path: firstFree(path, (free) => paths.some((taken) => isWithin(taken, free))),
+  }
+}
+
+export const hasReplicas = ({ kind }: Workload): boolean =>
+  /^(Deployment|StatefulSet|Replica)/.test(kind)

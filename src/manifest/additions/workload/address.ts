@@ -1,0 +1,77 @@
+import type { StatefulSet } from '../../../api/generated/apps-v1'
+import { isStandIn } from '../../../lab/calls/stand-in-images'
+import { service } from '../builders'
+import { type Entry, noted, plain, unknown } from '../draft'
+import type { Survey } from '../survey'
+import type { Workload } from '../workload'
+import { editWorkload, labelPods, needsDatabase, sharedLabels } from './edit-workload'
+
+/** The ports of web frameworks, which a Service offers as port 80. */
+const webPorts = [3000, 5000, 8000, 8080]
+
+/** The name of the headless Service that a StatefulSet names. Undefined if it exists, or none is named. */
+function missingServiceName(survey: Survey, { object, namespace }: Workload): string | undefined {
+  const name = (object as StatefulSet).spec?.serviceName
+  return name && !survey.find('Service', name, namespace) ? name : undefined
+}
+
+/** Returns a new Service for a workload whose pods have labels, with its name and its port. */
+export function newService(
+  survey: Survey,
+  workload: Workload,
+  { selector = workload.selector, isNameBlank = true },
+) {
+  const headless = missingServiceName(survey, workload)
+  const free = survey.metadata(workload.name, ['Service'], workload.namespace)
+  const metadata = {
+    ...free,
+    name: headless ?? (isNameBlank ? free.name : plain<string>(free.name)),
+  }
+  const target = workload.port
+  const isMapped = !headless && !workload.store && webPorts.includes(target ?? 8080)
+  const port = isMapped ? 80 : (target ?? 8080)
+  const own = target ?? noted('Type the port on which your code listens', unknown(8080))
+  const added = service(metadata, {
+    clusterIP: headless && noted('Gives each pod a name of its own', 'None'),
+    selector: noted('Sends requests to pods with these labels', selector),
+    ports: [
+      isMapped
+        ? noted('Callers use port, and pods get targetPort', { port, targetPort: own })
+        : { port: own },
+    ],
+  })
+  return { object: noted('One name and address for the pods', added), name: metadata.name, port }
+}
+
+function refusalOf(survey: Survey, workload: Workload): string | false {
+  const [existing] = survey.servicesOf(workload)
+  if (existing && !missingServiceName(survey, workload))
+    return `It has the Service ${existing.metadata.name}`
+  const mayListen = workload.port || (isStandIn(workload.main) && !workload.isBatch)
+  return !mayListen && 'Its container has no port'
+}
+
+export const address = (survey: Survey, workload: Workload): Entry => ({
+  id: 'service',
+  label: 'An address',
+  term: 'Service',
+  kinds: ['Service'],
+  disabled: refusalOf(survey, workload),
+  draft() {
+    const { selector, edits } = labelPods(survey, workload)
+    const following = [newService(survey, workload, { selector }).object]
+    const shared = sharedLabels(survey, workload)
+    const warnings = [
+      needsDatabase(survey, workload),
+      shared && `${shared}, which gets requests too.`,
+    ]
+    return editWorkload(survey, workload, { noun: 'an address', edits, following, warnings })
+  },
+})
+
+/** A host name is added to a Service. Until a web app has one, its menu shows the way there. */
+export function hostNameHint(survey: Survey, workload: Workload): readonly Entry[] {
+  if (workload.store || refusalOf(survey, workload)) return []
+  const entry = { id: 'ingress', label: 'A host name', term: 'Ingress', kinds: ['Ingress'] }
+  return [{ ...entry, disabled: 'Add an address first', draft: () => ({ summary: '' }) }]
+}

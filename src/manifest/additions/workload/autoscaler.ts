@@ -1,0 +1,65 @@
+import type { Deployment } from '../../../api/generated/apps-v1'
+import type { PersistentVolumeClaim } from '../../../api/generated/core-v1'
+import { object } from '../builders'
+import { blank, type Entry, noted } from '../draft'
+import type { Survey } from '../survey'
+import { hasReplicas, type Workload } from '../workload'
+import { editWorkload, sharedLabels } from './edit-workload'
+import { fillResources } from './resources'
+
+function refusalOf(survey: Survey, workload: Workload): string | false {
+  const { kind, namespace, spec, store } = workload
+  if (!hasReplicas(workload)) return `A ${kind} has no replicas`
+  if (survey.referrers('HorizontalPodAutoscaler', workload.object).length > 0)
+    return 'It has one already'
+  if (store) return 'Each new pod would have other data'
+  const isExclusive = (name: string) =>
+    !survey
+      .find<PersistentVolumeClaim>('PersistentVolumeClaim', name, namespace)
+      ?.spec?.accessModes?.some((mode) => mode.endsWith('Many'))
+  const claims = (spec.volumes ?? []).flatMap((one) => one.persistentVolumeClaim?.claimName ?? [])
+  return claims.some(isExclusive)
+    ? "Pods on other nodes can't use its disk"
+    : sharedLabels(survey, workload)
+}
+
+export const autoscaler = (survey: Survey, workload: Workload): Entry => ({
+  id: 'autoscaler',
+  label: 'An autoscaler',
+  term: 'HorizontalPodAutoscaler',
+  kinds: ['HorizontalPodAutoscaler'],
+  submenu: 'More',
+  disabled: refusalOf(survey, workload),
+  draft() {
+    const { kind, name, namespace } = workload
+    const { apiVersion, spec } = workload.object as Deployment
+    const least = spec.replicas || 1
+    const target = { type: 'Utilization', averageUtilization: blank(70) }
+    const metadata = survey.metadata(name, ['HorizontalPodAutoscaler'], namespace)
+    const added = object('autoscaling/v2', 'HorizontalPodAutoscaler', metadata, {
+      spec: {
+        scaleTargetRef: { apiVersion, kind, name },
+        minReplicas: blank(least),
+        maxReplicas: blank(Math.max(5, least * 2)),
+        metrics: noted('Aims at this percentage of the CPU request', [
+          { type: 'Resource', resource: { name: 'cpu', target } },
+        ]),
+      },
+    })
+    // Each Apply would undo the autoscaler's choice.
+    const replicas =
+      spec.replicas === undefined ? [] : [{ path: ['spec', 'replicas'], value: undefined }]
+    const { live } = survey.app
+    const hasMetrics = live.some(({ metadata }) => metadata.name.startsWith('metrics-server'))
+    return editWorkload(survey, workload, {
+      noun: 'an autoscaler',
+      edits: [...replicas, ...fillResources(workload, 'requests', ['cpu'])],
+      following: [noted('Sets the number of pods by their load', added)],
+      warnings: [
+        replicas.length > 0 &&
+          'The line replicas is removed, because the autoscaler sets that now.',
+        !hasMetrics && 'The autoscaler needs metrics-server, which this cluster lacks.',
+      ],
+    })
+  },
+})

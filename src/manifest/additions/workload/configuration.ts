@@ -1,0 +1,80 @@
+// Settings and a password, each as variables or as files.
+import { variablesOf } from '../../../lab/calls/settings'
+import { configMap, passwordVariable, secret } from '../builders'
+import { append, blank, type Entry, firstFree, noted, type Text } from '../draft'
+import type { Survey } from '../survey'
+import { freeMount, type Workload } from '../workload'
+import { editWorkload } from './edit-workload'
+
+const sources = [
+  {
+    id: 'settings',
+    noun: 'settings',
+    submenu: 'Settings',
+    kind: 'ConfigMap',
+    build: configMap,
+    note: 'Keeps settings outside the image',
+    volume: (name: Text) => ({ configMap: { name } }),
+  },
+  {
+    id: 'password',
+    noun: 'a password',
+    submenu: 'A password',
+    kind: 'Secret',
+    build: secret,
+    note: 'Keeps a password outside the image',
+    volume: (secretName: Text) => ({ secret: { secretName } }),
+  },
+]
+
+type Source = (typeof sources)[number]
+
+function asVariables(survey: Survey, workload: Workload, { kind }: Source, name: Text) {
+  const { main, mainPath } = workload
+  if (kind === 'ConfigMap') {
+    const item = noted('Each setting becomes a variable', { configMapRef: { name } })
+    return append([...mainPath, 'envFrom'], main.envFrom, item)
+  }
+  const variables = variablesOf(survey.callerOf(workload))
+  const variable = firstFree('PASSWORD', (free) => variables.has(free), '_')
+  return append([...mainPath, 'env'], main.env, passwordVariable(blank(variable), name))
+}
+
+function asFiles(workload: Workload, { id, kind, volume }: Source, source: Text) {
+  const { main, mainPath, spec, specPath } = workload
+  const free = freeMount(workload, id, `/etc/${id}`)
+  const name = blank(free.name)
+  const mount = { name, mountPath: blank(free.path), readOnly: true }
+  return [
+    ...append(
+      [...mainPath, 'volumeMounts'],
+      main.volumeMounts,
+      noted('Each key becomes a file in this folder', mount),
+    ),
+    ...append(
+      [...specPath, 'volumes'],
+      spec.volumes,
+      noted(`Gives the ${kind} to the pod`, { name, ...volume(source) }),
+    ),
+  ]
+}
+
+export const configuration = (survey: Survey, workload: Workload): readonly Entry[] =>
+  sources.flatMap((source) =>
+    [false, true].map((isFiles) => ({
+      id: isFiles ? `${source.id}-files` : source.id,
+      label: isFiles ? 'As files' : 'As variables',
+      term: source.kind,
+      kinds: [source.kind],
+      submenu: source.submenu,
+      draft() {
+        const { id, noun, kind, build, note } = source
+        const metadata = survey.metadata(`${workload.name}-${id}`, [kind], workload.namespace)
+        const edits = isFiles
+          ? asFiles(workload, source, metadata.name)
+          : asVariables(survey, workload, source, metadata.name)
+        const needed = [noted(note, build(metadata))]
+        return editWorkload(survey, workload, { noun, edits, needed })
+      },
+    })),
+  )

@@ -1,0 +1,127 @@
+import { variablesOf } from '../../../lab/calls/settings'
+import { append, blank, type Draft, type Entry, firstFree, noted, plain } from '../draft'
+import { repositoryOf, webServerOf } from '../images'
+import { admit } from '../policies'
+import type { Survey } from '../survey'
+import type { Workload } from '../workload'
+import { newService } from './address'
+import { editWorkload, needsDatabase } from './edit-workload'
+import { loginOf } from './login'
+
+const isWordpress = ({ main }: Workload) => repositoryOf(main) === 'wordpress'
+
+/** Returns the Service that leads to a workload's port. `object` is undefined if it exists. */
+function serviceFor(survey: Survey, callee: Workload, isNameBlank: boolean) {
+  const named = callee.main.ports?.find(({ containerPort }) => containerPort === callee.port)?.name
+  for (const { metadata, spec } of survey.servicesOf(callee)) {
+    const found = spec.ports?.find(({ port, targetPort = port }) =>
+      [callee.port, named].includes(targetPort),
+    )
+    // A headless Service maps no port.
+    const port = spec.clusterIP === 'None' ? callee.port : found?.port
+    if (port) return { name: metadata.name, port, object: undefined }
+  }
+  return newService(survey, callee, { isNameBlank })
+}
+
+/** Returns the first part of the variables' names, such as `DB`. */
+function prefixOf(survey: Survey, caller: Workload, { store }: Workload): string {
+  if (isWordpress(caller)) return 'WORDPRESS_DB'
+  const isSql = store?.family === 'postgres' || store?.family === 'mysql'
+  const word = isSql ? 'db' : (store?.family ?? store?.names.split(/[ /-]/)[0] ?? 'api')
+  const names = [...variablesOf(survey.callerOf(caller)).keys()]
+  const isTaken = (prefix: string) => names.some((name) => name.startsWith(`${prefix}_`))
+  return firstFree(word.toUpperCase(), isTaken, '')
+}
+
+function variablesFor(survey: Survey, caller: Workload, callee: Workload, host: object) {
+  const prefix = prefixOf(survey, caller, callee)
+  const nameOf = (part: string) =>
+    isWordpress(caller) ? `${prefix}_${part}` : blank(`${prefix}_${part}`)
+  const login = Object.entries(loginOf(survey, callee)).flatMap(([part, value]) => {
+    if (!value) return []
+    const variable = { name: nameOf(part), ...value }
+    return part === 'PASSWORD'
+      ? noted('The same password that the database has', variable)
+      : variable
+  })
+  const note = isWordpress(caller)
+    ? "The name of the database's Service"
+    : "The Service's name. Your code must read it"
+  return [noted(note, { name: nameOf(callee.store ? 'HOST' : 'URL'), ...host }), ...login]
+}
+
+function draftConnection(survey: Survey, caller: Workload, callee: Workload): Draft {
+  const suffix = callee.namespace === caller.namespace ? '' : `.${callee.namespace}`
+  // A name that is only a part of the variable's value can't change together with it.
+  const isNameBlank = !suffix && callee.port === callee.store?.port
+  const { name, port, object } = serviceFor(survey, callee, isNameBlank)
+  const address = `${plain(name)}${suffix}${port === (callee.store?.port ?? 80) ? '' : `:${port}`}`
+  const text = callee.store ? address : `http://${address}`
+  const variables = variablesFor(survey, caller, callee, {
+    value: text === plain(name) ? name : text,
+  })
+  const own = new Set(caller.main.env?.map((one) => one.name))
+  const added = variables.filter((one) => !own.has(plain<{ name: string }>(one).name))
+  const edits = append([...caller.mainPath, 'env'], caller.main.env, ...added)
+  const policy = admit(survey, [callee], caller)
+  const noun = `a connection from ${caller.name}`
+  const draft = editWorkload(survey, caller, { noun, edits, warnings: policy.warnings })
+  return {
+    ...draft,
+    fields: [...(draft.fields ?? []), ...policy.fields],
+    objects: object ? [object] : [],
+    beginsWithFields: true,
+    after: callee.index ?? caller.index,
+    summary: `${noun} to ${callee.name}`,
+  }
+}
+
+/** Returns the workloads whose requests reach a workload, also through others. */
+function upstreamOf(survey: Survey, workload: Workload): ReadonlySet<Workload> {
+  const found = new Set([workload])
+  for (const one of found) for (const caller of survey.callersOf(one)) found.add(caller)
+  return found
+}
+
+function refusalOf(survey: Survey, caller: Workload, callee: Workload): string | false {
+  if (survey.callersOf(callee).includes(caller)) return 'It is connected already'
+  if (Object.keys(callee.selector).length === 0) return `Add an address to ${callee.name} first`
+  if (needsDatabase(survey, callee)) return `${callee.name} needs its database first`
+  const login = loginOf(survey, callee)
+  if (callee.namespace !== caller.namespace && Object.values(login).some((one) => one?.valueFrom))
+    return 'Its password is in another namespace'
+  if (!isWordpress(caller)) return false
+  if (!needsDatabase(survey, caller)) return 'WordPress has its database already'
+  if (!login.PASSWORD) return `${callee.name} sets no password`
+  return !login.NAME && `${callee.name} sets no MYSQL_DATABASE`
+}
+
+export function connections(survey: Survey, caller: Workload): readonly Entry[] {
+  const common = { id: 'connection', term: 'env' }
+  const none = (disabled: string) => [
+    { ...common, label: 'A connection', disabled, draft: () => ({ summary: '' }) },
+  ]
+  if (caller.store) return none('A database only answers calls')
+  if (webServerOf(caller.main)?.isStatic)
+    return none(`${repositoryOf(caller.main).replace(/.*\//, '')} calls no database`)
+  const callees = survey.workloads
+    .filter((one) => one !== caller && one.port && !one.isBatch)
+    .filter(({ store }) => !isWordpress(caller) || store?.family === 'mysql')
+  if (callees.length === 0) return none(`Add ${isWordpress(caller) ? 'MySQL' : 'a database'} first`)
+  const upstream = upstreamOf(survey, caller)
+  return callees.map((callee) => {
+    const { name, namespace } = callee
+    const variant = namespace === caller.namespace ? name : `${name}.${namespace}`
+    return {
+      ...common,
+      variant,
+      label: `A connection to ${variant}`,
+      submenu: callees.length > 3 ? 'A connection' : undefined,
+      disabled: upstream.has(callee)
+        ? 'The calls would go in a circle'
+        : refusalOf(survey, caller, callee),
+      draft: () => draftConnection(survey, caller, callee),
+    }
+  })
+}

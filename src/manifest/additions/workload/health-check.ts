@@ -1,0 +1,56 @@
+import { isWithin } from '../../../lab/calls/data-directory'
+import { portCheck } from '../builders'
+import { blank, type Entry, noted } from '../draft'
+import { webServerOf } from '../images'
+import type { Survey } from '../survey'
+import type { Workload } from '../workload'
+import { editWorkload } from './edit-workload'
+
+const probes = [
+  {
+    id: 'readiness',
+    field: 'readinessProbe',
+    label: 'Is it ready for requests?',
+    note: 'The pod gets requests only while this passes',
+  },
+  {
+    id: 'liveness',
+    field: 'livenessProbe',
+    label: 'Does it need a restart?',
+    note: 'The container restarts if this keeps failing',
+  },
+] as const
+
+/** Whether it is known to answer at `/`: no volume replaces its pages or its configuration. */
+function servesOwnPage({ main, port }: Workload): boolean {
+  const server = webServerOf(main)
+  if (!server?.isStatic || server.port !== port) return false
+  return !main.volumeMounts?.some(
+    ({ mountPath }) =>
+      isWithin(server.root, mountPath.replace(/\/$/, '')) ||
+      /nginx|conf/.test(mountPath.replace(server.diskPath, '')),
+  )
+}
+
+function probeOf(workload: Workload, field: (typeof probes)[number]['field']): object {
+  if (servesOwnPage(workload)) return { httpGet: { path: blank('/'), port: workload.port } }
+  const mustWait = field === 'livenessProbe' && !workload.main.startupProbe
+  const initialDelaySeconds = mustWait ? noted('Gives it time to start', blank(60)) : undefined
+  return { ...portCheck(workload.port), initialDelaySeconds }
+}
+
+export const healthChecks = (survey: Survey, workload: Workload): readonly Entry[] =>
+  probes.map(({ id, field, label, note }) => ({
+    id,
+    label,
+    term: field,
+    submenu: 'A health check',
+    disabled: workload.main[field]
+      ? 'It has one already'
+      : !workload.port && 'Its container has no port',
+    draft() {
+      const value = noted(note, probeOf(workload, field))
+      const edits = [{ path: [...workload.mainPath, field], value }]
+      return editWorkload(survey, workload, { noun: `a ${id} probe`, edits })
+    },
+  }))

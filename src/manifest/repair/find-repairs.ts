@@ -1,0 +1,154 @@
+// Tries small edits on a document, and keeps those after which it is valid.
+import { groupBy } from '../../std/group-by'
+import type { SchemaData } from '../parse/kubernetes-schema'
+import { DISORDER, disorderOf, isItem, type OutlineLine, outlineOf } from '../parse/outline'
+import { type Edit, editsAround } from './edits'
+import { FAULT_TYPES, type Fault, type Inspection, inspect } from './inspect'
+
+/** What is left for the tries on one text. A try spends its document's length, and a fixed part. */
+export interface Budget {
+  characters: number
+}
+
+const TRY_CHARACTERS = 300
+/** A fault that no edit removes, such as a misspelled field, doesn't hide the next ones. */
+const FAULTS_MAX = 3
+const MEANINGS_MAX = 2
+/** Once an edit makes the document valid, the search for a better one spends at most this. */
+const ALTERNATIVE_CHARACTERS_MAX = 200_000
+
+export interface Trial {
+  readonly edit: Edit
+  /** After a second syntax error, this is about the lines before that. */
+  readonly result: Inspection
+  /** Lower is better, and an earlier figure counts before a later one. */
+  readonly rank: readonly number[]
+}
+
+interface Search {
+  readonly lines: readonly string[]
+  readonly original: Inspection
+  readonly schema: SchemaData
+  readonly budget: Budget
+}
+
+/** Returns the best edit for each meaning, the likeliest first. Empty if none removes a fault. */
+export function findRepairs(search: Search): readonly Trial[] {
+  const order = ({ type }: Fault) => FAULT_TYPES.indexOf(type)
+  const faults = search.original.faults.toSorted((a, b) => order(a) - order(b) || a.line - b.line)
+  for (const fault of faults.slice(0, FAULTS_MAX)) {
+    const trials = tryEdits(search, fault).toSorted(compareRanks)
+    const best = trials.filter(({ rank }) => rank[0] === trials[0]!.rank[0])
+    const meanings = [...groupBy(best, meaningOf).values()].map(([first]) => first!)
+    if (meanings[0]) return meanings.slice(0, MEANINGS_MAX)
+  }
+  return []
+}
+
+const compareRanks = (a: Trial, b: Trial) =>
+  a.rank.map((figure, index) => figure - b.rank[index]!).find(Boolean) ?? 0
+
+const sum = (figures: readonly number[]) => figures.reduce((total, one) => total + one, 0)
+
+const meaningOf = ({ result }: Trial) =>
+  JSON.stringify(result.fields.map(({ path, scalar }) => [path, scalar?.value]))
+
+/** Parsing is slow, so the edits that leave the best outline go first, and the worst are left out. */
+function tryEdits(search: Search, fault: Fault): readonly Trial[] {
+  const { lines, budget } = search
+  const cost = sum(lines.map(({ length }) => length)) + TRY_CHARACTERS
+  if (budget.characters < cost) {
+    budget.characters = 0
+    return []
+  }
+  const outline = lines.map(outlineOf)
+  const outlineAfter = ({ first, lines }: Edit) =>
+    outline.slice(0, first).concat(lines.map(outlineOf), outline.slice(first + lines.length))
+  const disorderMax = disorderOf(outline) + DISORDER.emptyKey
+  const candidates = editsAround(lines, fault)
+    .map((edit) => ({ edit, disorder: disorderOf(outlineAfter(edit)) }))
+    // The outline of a line means nothing until its tabs, spaces and dashes are plain.
+    .filter(({ edit, disorder }) => disorder <= disorderMax || edit.change.type !== 'move')
+    .sort((a, b) => a.disorder - b.disorder || a.edit.lines.length - b.edit.lines.length)
+  const trials: Trial[] = []
+  let [validDisorder, reserve] = [Number.POSITIVE_INFINITY, 0]
+  for (const { edit, disorder } of candidates) {
+    if (disorder > validDisorder || budget.characters <= reserve) break
+    budget.characters -= cost
+    const result = tryEdit(search, edit, fault)
+    if (!result) continue
+    if (result.faults.length === 0) {
+      validDisorder = disorder
+      reserve ||= Math.max(0, budget.characters - ALTERNATIVE_CHARACTERS_MAX)
+    }
+    const syntax = result.faults.find(({ type }) => type === 'syntax')
+    const rank = [
+      syntax ? Number.MAX_SAFE_INTEGER - syntax.line : result.faults.length,
+      disorder,
+      edit.lines.filter((line, index) => line !== lines[edit.first + index]).length,
+      ...irregularityOf(outlineAfter(edit)),
+      -result.fields.filter(({ isDeclared }) => isDeclared).length,
+    ]
+    trials.push({ edit, result, rank })
+  }
+  return trials
+}
+
+/** A fault this close to an edit may be its doing, or show that the edit was the wrong one. */
+const MARGIN_LINES = 1
+
+/** Undefined unless the edit removes the fault, and what remains has nothing to do with either. */
+function tryEdit(search: Search, edit: Edit, fault: Fault): Inspection | undefined {
+  const { lines, original, schema } = search
+  const [first, last] = [edit.first, edit.first + edit.lines.length - 1]
+  const edited = lines.slice(0, first).concat(edit.lines, lines.slice(last + 1))
+  let result = inspect(edited.join('\n'), schema)
+  const [next] = result.faults
+  if (next?.type === 'syntax') {
+    const end = next.line - MARGIN_LINES
+    if (fault.type !== 'syntax' || end <= Math.max(last, fault.line) + MARGIN_LINES)
+      return undefined
+    const start = inspect(edited.slice(0, end).join('\n'), schema)
+    const faults = start.faults.filter(({ type }) => type !== 'missing')
+    if (faults.some(({ type }) => type === 'syntax' || type === 'structure')) return undefined
+    result = { ...start, faults: [...faults, next] }
+  }
+  // Without its kind, a document had no schema that could find faults.
+  const isFewer = !original.isManifest || result.faults.length < original.faults.length
+  const isRelated = ({ type, line }: Fault) => {
+    const margin = type === 'structure' || type === 'repeated' ? MARGIN_LINES : 0
+    const isStanding = line === fault.line && (margin > 0 || type === fault.type)
+    return isStanding || (first - margin <= line && line <= last + margin)
+  }
+  const foldsLine = result.fields.some(
+    ({ line, lastLine, scalar }) =>
+      line < lastLine &&
+      first <= lastLine &&
+      (scalar?.type === 'PLAIN' ? line <= last : line < first),
+  )
+  const hidesTypo =
+    fault.type === 'misspelled' &&
+    !result.fields.findLast(({ line }) => line === fault.line)?.isDeclared
+  const isRepair = result.isManifest && isFewer && !foldsLine && !hidesTypo
+  return isRepair && !result.faults.some(isRelated) ? result : undefined
+}
+
+const USUAL_STEP = 2
+
+/**
+ * Counts the blocks that are indented unlike most of their sort, which is a map or a list. The second
+ * figure is their distance from the usual step, for a document with too few blocks to have a habit.
+ */
+function irregularityOf(outline: readonly (OutlineLine | undefined)[]): readonly number[] {
+  const lines = outline.filter((line) => line !== undefined)
+  const steps = lines.flatMap((line, index) => {
+    const parent = lines[index - 1]
+    if (parent?.opens !== 'block') return []
+    return { isList: isItem(line), columns: line.indent - parent.keyColumn }
+  })
+  const sorts = [...groupBy(steps, ({ isList }) => isList).values()]
+  const counts = sorts.map((sort) => [...groupBy(sort, ({ columns }) => columns).values()])
+  const regular = counts.map((groups) => Math.max(...groups.map(({ length }) => length)))
+  const distances = steps.map(({ columns }) => Math.abs(columns - USUAL_STEP) + (columns % 2) * 2)
+  return [steps.length - sum(regular), sum(distances)]
+}
