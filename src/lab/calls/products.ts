@@ -1,7 +1,24 @@
 // The table of well-known products. Its lists are words, separated by spaces. The engine reads
 // `schemes`, their `port`, `cpu` and `slowStart`, so a change to those changes how stored runs replay.
 
+/** The variables that set how clients log in to a server. */
+export interface LoginVariables {
+  readonly user?: string
+  readonly password: string
+  readonly database?: string
+  /** The user that exists if no other is set. */
+  readonly admin?: string
+  /** Undefined if `password` also sets that of `admin`. */
+  readonly adminPassword?: string
+  /** Whether the server creates a database with the user's name, if no other is set. */
+  readonly hasUserDatabase?: true
+}
+
 export interface ProductFacts {
+  /** The product's name in the page's text. */
+  readonly label?: string
+  /** The image that Add writes. Its tag must be in `library/` of docker-library/official-images. */
+  readonly image?: string
   /** The last parts of its images' repositories. Undefined if no image is known. */
   readonly names?: string
   /** The default port of a database, a broker or a cache. Undefined for other products. */
@@ -17,6 +34,19 @@ export interface ProductFacts {
   readonly isVolume?: true
   /** A pattern for the variables, flags and settings that move the directory. */
   readonly movedBy?: string
+  /** The variable that moves the data into a subdirectory, if the server must own its directory. */
+  readonly subdirectoryBy?: string
+  /** The ID of the user that the image runs as. Undefined if it starts as root. */
+  readonly user?: number
+  readonly login?: LoginVariables
+  /** The directory of a web server's pages. */
+  readonly root?: string
+  /** A web server's own repository, its port, and the path of its configuration. */
+  readonly web?: { readonly repository: string; readonly port: number; readonly config: string }
+  /** The database that a web app calls for each request, and how its variables for that begin. */
+  readonly needs?: { readonly database: string; readonly prefix: string }
+  /** What each pod of a web app saves in `root`. */
+  readonly saves?: string
   /** Matches the variables that configure the server. */
   readonly variables?: RegExp
   /** Whether it stores nothing unless it is configured to. */
@@ -42,6 +72,8 @@ export interface ProductFacts {
 export const products: readonly ProductFacts[] = [
   {
     names: 'postgres postgresql postgis pgvector pgvecto-rs pgrouting timescaledb citus paradedb',
+    label: 'PostgreSQL',
+    image: 'postgres:17',
     port: 5432,
     schemes: 'pg postgres postgresql',
     requires: { POSTGRES_PASSWORD: 'postgres postgresql postgis' },
@@ -53,10 +85,20 @@ export const products: readonly ProductFacts[] = [
     directory: '/var/lib/postgresql/data',
     isVolume: true,
     movedBy: 'PGDATA|POSTGRESQL_DATA_DIR|data_directory|postgres -D',
+    subdirectoryBy: 'PGDATA',
+    login: {
+      user: 'POSTGRES_USER POSTGRESQL_USERNAME',
+      password: 'POSTGRES_PASSWORD POSTGRESQL_PASSWORD',
+      database: 'POSTGRES_DB POSTGRESQL_DATABASE',
+      admin: 'postgres',
+      hasUserDatabase: true,
+    },
     variables: /^(POSTGRES|PGDATA)/,
   },
   {
     names: 'mysql mysql-server mariadb percona percona-server',
+    label: 'MySQL',
+    image: 'mysql:8.4',
     port: 3306,
     schemes: 'mariadb mysql',
     requires: { MYSQL_ROOT_PASSWORD: 'mysql', MARIADB_ROOT_PASSWORD: 'mariadb' },
@@ -68,10 +110,20 @@ export const products: readonly ProductFacts[] = [
     directory: '/var/lib/mysql',
     isVolume: true,
     movedBy: 'datadir',
+    login: {
+      user: 'MYSQL_USER MARIADB_USER',
+      password: 'MYSQL_PASSWORD MARIADB_PASSWORD',
+      database: 'MYSQL_DATABASE MARIADB_DATABASE',
+      admin: 'root',
+      adminPassword: 'MYSQL_ROOT_PASSWORD MARIADB_ROOT_PASSWORD',
+    },
     variables: /^(MYSQL|MARIADB)_/,
   },
   {
     names: 'mongo mongodb mongodb-community-server percona-server-mongodb',
+    label: 'MongoDB',
+    // Version 8.0 exits at once on Linux 6.19 to 7.0.13 (docker-library/mongo, issue 762).
+    image: 'mongo:7.0',
     port: 27_017,
     schemes: 'mongo mongodb',
     cpu: [7, 500, 'mongo'],
@@ -83,6 +135,7 @@ export const products: readonly ProductFacts[] = [
     directory: '/data/db',
     isVolume: true,
     movedBy: 'db[pP]ath',
+    login: { user: 'MONGO_INITDB_ROOT_USERNAME', password: 'MONGO_INITDB_ROOT_PASSWORD' },
     variables: /^MONGO_INITDB_/,
   },
   {
@@ -92,6 +145,7 @@ export const products: readonly ProductFacts[] = [
     slowStart: 'mssql',
     directory: '/var/opt/mssql/data',
     movedBy: 'MSSQL_DATA_DIR',
+    user: 10_001,
     variables: /SA_PASSWORD$/,
   },
   {
@@ -102,6 +156,7 @@ export const products: readonly ProductFacts[] = [
     exporters: 'elasticsearch',
     directory: '/usr/share/elasticsearch/data',
     movedBy: 'path.data',
+    user: 1000,
     variables: /^ES_JAVA_OPTS$/,
   },
   {
@@ -109,6 +164,7 @@ export const products: readonly ProductFacts[] = [
     port: 9200,
     slowStart: 'opensearch',
     directory: '/usr/share/opensearch/data',
+    user: 1000,
   },
   { names: 'timescaledb-ha postgresql-repmgr', port: 5432, movedBy: 'PGDATA' },
   {
@@ -151,6 +207,7 @@ export const products: readonly ProductFacts[] = [
     family: 'rabbitmq',
     directory: '/var/lib/rabbitmq/mnesia',
     movedBy: 'RABBITMQ_MNESIA_(?:BASE|DIR)',
+    login: { user: 'RABBITMQ_DEFAULT_USER', password: 'RABBITMQ_DEFAULT_PASS' },
     variables: /^RABBITMQ_DEFAULT_/,
   },
   {
@@ -172,11 +229,14 @@ export const products: readonly ProductFacts[] = [
     directory: '/var/lib/kafka/data',
     isVolume: true,
     movedBy: 'LOG_DIRS',
+    user: 1000,
   },
   { names: 'nats nats-streaming', port: 4222, schemes: 'nats', role: 'broker', isVolatile: true },
   { names: 'eclipse-mosquitto', port: 1883, schemes: 'mqtt', role: 'broker', isVolatile: true },
   {
     names: 'redis redis-stack redis-stack-server valkey keydb',
+    label: 'Redis',
+    image: 'redis:7.4',
     port: 6379,
     schemes: 'redis rediss valkey',
     cpu: [3, 50, 'redis valkey'],
@@ -186,6 +246,7 @@ export const products: readonly ProductFacts[] = [
     family: 'redis',
     directory: '/data',
     movedBy: '(?:--|^)dir',
+    login: { password: 'REDIS_PASSWORD' },
   },
   {
     names: 'memcached',
@@ -204,16 +265,44 @@ export const products: readonly ProductFacts[] = [
   { names: 'cloud-controller-manager cluster-autoscaler metrics-server', cpu: [3, 300] },
   { names: 'coredns', cpu: [2, 100] },
   { names: 'controller speaker gateway-controller redis-operator', cpu: [2, 400] },
-  { names: 'kube-proxy traefik caddy httpd', cpu: [1, 300], popular: 'httpd' },
+  { names: 'kube-proxy traefik', cpu: [1, 300] },
+  { names: 'haproxy', cpu: [0, 200] },
   {
-    names: 'nginx nginx-unprivileged haproxy',
+    names: 'nginx',
+    image: 'nginx:1.30',
     cpu: [0, 200],
     popular: 'nginx',
     exporters: 'nginx',
+    root: '/usr/share/nginx/html',
+    web: { repository: 'nginx', port: 80, config: '/etc/nginx' },
   },
+  {
+    names: 'nginx-unprivileged',
+    cpu: [0, 200],
+    user: 101,
+    root: '/usr/share/nginx/html',
+    web: { repository: 'nginxinc/nginx-unprivileged', port: 8080, config: '/etc/nginx' },
+  },
+  {
+    names: 'httpd',
+    cpu: [1, 300],
+    popular: 'httpd',
+    root: '/usr/local/apache2/htdocs',
+    web: { repository: 'httpd', port: 80, config: '/usr/local/apache2/conf' },
+  },
+  {
+    names: 'wordpress',
+    label: 'WordPress',
+    image: 'wordpress:7.2',
+    cpu: [1, 30_000],
+    root: '/var/www/html',
+    web: { repository: 'wordpress', port: 80, config: '/var/www/html/wp-config.php' },
+    needs: { database: 'mysql', prefix: 'WORDPRESS_DB' },
+    saves: 'uploads and login keys',
+  },
+  { names: 'caddy', cpu: [1, 300], root: '/usr/share/caddy' },
   { names: 'node python ruby php hpa-example', cpu: [1, 1000], popular: 'python' },
-  { names: 'wordpress', cpu: [1, 30_000] },
-  { popular: 'alpine busybox ubuntu' },
+  { names: 'busybox', image: 'busybox:1.37', popular: 'alpine busybox ubuntu' },
   {
     names: 'tomcat jenkins keycloak',
     cpu: [4, 2000],
@@ -245,6 +334,10 @@ export const splitWords = (list = ''): readonly string[] => list.match(/\S+/g) ?
 /** Returns all words in one column of the table. */
 export const wordsIn = (column: WordList, rows = products): readonly string[] =>
   rows.flatMap((row) => splitWords(row[column]))
+
+/** Returns the row that has a name. It is empty for an unknown name. */
+export const productNamed = (name: string): ProductFacts =>
+  products.find(({ names }) => splitWords(names).includes(name)) ?? {}
 
 const tools = products.filter(({ isTool }) => isTool)
 export const toolNames: readonly string[] = wordsIn('names', tools)

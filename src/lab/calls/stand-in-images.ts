@@ -20,9 +20,16 @@ const tolerant = `*/alertmanager */cp-kafka */kafka */prometheus grafana/grafana
 const webServers =
   `*/nginx */nginx-unprivileged */podinfo */wordpress caddy envoyproxy/envoy haproxy
   httpd mongo-express nginx php tomcat wordpress`.split(/\s+/)
-/** Matches a command that only waits, or that a simulated program runs completely. */
-const simulatedCommand =
-  /^(\S*\/)?((ba)?sh -c )?(sleep [\w.]+|tail -f \S+|while .*done|python3? -m http\.server.*)$/s
+const waitCommand = /^(sleep [\w.]+|tail -f \S+)$/
+/** Matches the other commands that a simulated program runs completely. */
+const simulatedCommand = /^(while .*done|python3? -m http\.server.*)$/s
+
+const lineOf = ({ command = [], args = [] }: Container) => [command, args].flat().join(' ').trim()
+const withoutShell = (line: string) => line.replace(/^(\S*\/)?((ba)?sh -c )?/, '')
+
+/** Whether a container only waits, once or in a loop, so that nothing listens on its ports. */
+export const onlySleeps = (container: Container): boolean =>
+  waitCommand.test(withoutShell(lineOf(container)).replace(/^while \S+; do (.*); ?done;?$/, '$1'))
 
 /** The result by repository, because every pod of a workload asks. */
 const isKnown = memoize((repository: string) => matchesImage(knownImages, repository))
@@ -36,10 +43,11 @@ export const isTolerant = (repository: string): boolean =>
   isKnown(repository) && matchesImage(tolerant, repository)
 
 /** Whether a container's main program is unknown, so that it makes the calls that are found for it. */
-export function isStandIn({ image, command = [], args = [] }: Container): boolean {
-  const repository = currentName(shortRepository(String(image ?? '')))
-  const line = [command, args].flat().join(' ').trim()
-  if (repository === '' || simulatedCommand.test(line)) return false
+export function isStandIn(container: Container): boolean {
+  const repository = currentName(shortRepository(String(container.image ?? '')))
+  const line = lineOf(container)
+  const program = withoutShell(line)
+  if (repository === '' || waitCommand.test(program) || simulatedCommand.test(program)) return false
   if (matchesImage(runtimes, repository)) return line !== ''
   return applications.includes(repository) || isTolerant(repository) || !isKnown(repository)
 }

@@ -22,9 +22,9 @@ export const callCauses = {
   }),
   /** A remark. */
   unsetDatabase: row({
-    words: ({ workload }: { workload: string }) => [
+    words: ({ workload, variable }: { workload: string; variable: string }) => [
       'no database',
-      `${workload} needs a database, but has no variable WORDPRESS_DB_HOST that names one.`,
+      `${workload} needs a database, but has no variable ${variable} that names one.`,
     ],
     marksField: true,
     warns: 'whenTouched',

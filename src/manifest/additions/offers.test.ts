@@ -65,7 +65,7 @@ describe('an addition writes', () => {
       { name: 'data', mountPath: '/data' },
     ],
     ['redis, disk Deployment/redis', 'Deployment/redis', 'spec.strategy', { type: 'Recreate' }],
-    ['postgres, disk Deployment/postgres', 'Deployment/postgres', `${mount}.subPath`, 'data'],
+    ['mysql, disk Deployment/mysql', 'Deployment/mysql', `${mount}.subPath`, 'data'],
     [
       'web-app, disk Deployment/web',
       'Deployment/web',
@@ -250,6 +250,18 @@ describe('an addition warns only if its target runs', () => {
 it('an autoscaler says that it removes replicas', () => {
   const { warning } = offerOf(appAfter('web-app'), 'autoscaler Deployment/web').plan()
   expect(warning).toContain('replicas is removed')
+})
+
+it('an autoscaler warns of lost capacity only if several pods run', () => {
+  const app = withReplicas(appAfter('web-app'), 3)
+  const warningOf = (one: App) => offerOf(one, 'autoscaler Deployment/web').plan().warning
+  expect(warningOf(app)).not.toContain('one pod')
+  expect(warningOf({ ...app, live: app.file })).toContain('takes web down to one pod')
+})
+
+it('an autoscaler warns of the files that each pod saves', () => {
+  const { warning } = offerOf(appAfter('wordpress'), 'autoscaler Deployment/wordpress').plan()
+  expect(warning).toContain('its own uploads and login keys')
 })
 
 describe('blanks', () => {

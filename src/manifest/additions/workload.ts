@@ -7,10 +7,11 @@ import type { KubeObject } from '../../api/object'
 import { templateOf } from '../../explain/references/pod-template'
 import type { Caller } from '../../lab/calls/call'
 import { isWithin } from '../../lab/calls/data-directory'
+import { onlySleeps } from '../../lab/calls/stand-in-images'
 import { findServer, type Product } from '../../lab/calls/store-products'
+import { webServerOf } from '../../lab/calls/web-servers'
 import type { FieldPath } from './addition'
 import { firstFree } from './draft'
-import { webServerOf } from './images'
 
 export interface Workload {
   readonly object: KubeObject
@@ -63,17 +64,15 @@ export function workloadOf(object: KubeObject, index?: number): Workload | undef
     main,
     mainPath: [...path, 'spec', 'containers', spec.containers.indexOf(main)],
     store: server?.product,
-    port: declaredPort(main) ?? server?.product.port ?? webServerOf(main)?.port,
+    port: declaredPort(main) ?? server?.product.port ?? webServerOf(main)?.web.port,
     isBatch: kind.endsWith('Job') || /Never|OnFailure/.test(spec.restartPolicy ?? ''),
   }
 }
 
-const idleCommand =
-  /^(\S*sh -c )?(while (true|:); do )?(sleep [\w.]+|tail -f \/dev\/null)(; ?done;?)?$/
-
 /** Undefined also if the container only sleeps, because then nothing listens on its ports. */
-function declaredPort({ ports = [], command = [], args = [] }: Container): number | undefined {
-  if (idleCommand.test([command, args].flat().join(' ').trim())) return undefined
+function declaredPort(container: Container): number | undefined {
+  if (onlySleeps(container)) return undefined
+  const { ports = [] } = container
   return ports.find(({ containerPort, protocol = 'TCP' }) => containerPort && protocol === 'TCP')
     ?.containerPort
 }

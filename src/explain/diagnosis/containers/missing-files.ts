@@ -4,6 +4,7 @@ import type { Pod, Probe } from '../../../api/generated/core-v1'
 import { isWithin } from '../../../lab/calls/data-directory'
 import { mountedFilesOf } from '../../../lab/calls/settings'
 import { isStandIn } from '../../../lab/calls/stand-in-images'
+import { documentRoots } from '../../../lab/calls/web-servers'
 import type { Source } from '../../../lab/diagnosis/diagnosis'
 import { names } from '../../../lab/diagnosis/wording'
 import { editDistance } from '../../../std/closest-word'
@@ -14,13 +15,6 @@ import type { CrashReason } from './crash-reasons'
 import { lastErrorIn, recentLog } from './log-lines'
 import { callerOf } from './variables'
 
-/** The document roots of the images of nginx, Apache, PHP and Caddy. */
-export const documentRoots = [
-  '/usr/share/nginx/html',
-  '/usr/local/apache2/htdocs',
-  '/var/www/html',
-  '/usr/share/caddy',
-]
 /** nginx's line for a missing file or index, with the file and the request's path. */
 const nginxError =
   /(?:open\(\) |directory index of |\d )"(\/[^"]*)" (?:failed \(2:|is forbidden|is not found).*request: "GET (\S+)/g

@@ -3,12 +3,13 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { lacksOctalZero } from '../../../api/machinery/file-mode'
 import { isWithin } from '../../../lab/calls/data-directory'
+import { documentRoots } from '../../../lab/calls/web-servers'
 import type { Source, Verdict } from '../../../lab/diagnosis/diagnosis'
 import type { DiagnosisContext } from '../context'
 import { stuck } from '../verdict'
 import { commandLineOf, mountedFiles, type PodContainer, podContainers } from './containers'
 import { lastErrorLine } from './log-lines'
-import { documentRoots, mountAt } from './missing-files'
+import { mountAt } from './missing-files'
 
 /** A wrong field. `reason` follows "because", and `fix` says in sentences what to write. */
 export type Mistake = { readonly reason: string; readonly fix: string; readonly source: Source }

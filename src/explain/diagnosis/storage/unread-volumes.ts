@@ -3,6 +3,7 @@
 import type { Pod } from '../../../api/generated/core-v1'
 import { isWithin } from '../../../lab/calls/data-directory'
 import { mountedFilesOf } from '../../../lab/calls/settings'
+import { webServerOf } from '../../../lab/calls/web-servers'
 import type { Verdict } from '../../../lab/diagnosis/diagnosis'
 import { editDistance } from '../../../std/closest-word'
 import { type PodContainer, podContainers } from '../containers/containers'
@@ -10,11 +11,6 @@ import { callerOf } from '../containers/variables'
 import type { DiagnosisContext } from '../context'
 import { remark } from '../verdict'
 
-/** The official images of web servers, with the directories of their pages and their configuration. */
-const webServers = [
-  { name: 'nginx', root: '/usr/share/nginx/html', config: '/etc/nginx' },
-  { name: 'httpd', root: '/usr/local/apache2/htdocs', config: '/usr/local/apache2/conf' },
-]
 /** A path that differs from a server's directory by this many letters or fewer is a typo. */
 const typoDistanceMax = 2
 
@@ -41,15 +37,14 @@ function misplacedPagesRemark(
   context: DiagnosisContext,
   container: PodContainer,
 ): Verdict | undefined {
-  const { image = '', command, args, lifecycle, volumeMounts = [] } = container.spec
-  const [, name] = /^(?:docker\.io\/)?(?:library\/)?(\w+)(?:$|[:@])/.exec(image) ?? []
-  const server = webServers.find((one) => one.name === name)
-  if (!server || command || args || lifecycle) return undefined
-  const { root, config } = server
+  const { lifecycle, volumeMounts = [] } = container.spec
+  const server = webServerOf(container.spec)
+  if (!server || server.needs || lifecycle) return undefined
+  const { root, web } = server
   const paths = volumeMounts.map(({ mountPath }) => mountPath.replace(/\/+$/, ''))
   const isTouched = (directory: string) =>
     paths.some((path) => isWithin(path, directory) || isWithin(directory, path))
-  if ([root, config, '/docker-entrypoint.d'].some(isTouched)) return undefined
+  if ([root, web.config, '/docker-entrypoint.d'].some(isTouched)) return undefined
   const startPage = mountedFilesOf(callerOf(context.objects, container)).find(
     ({ file }) => file === 'index.html',
   )
@@ -57,7 +52,7 @@ function misplacedPagesRemark(
     startPage?.index ?? paths.findIndex((path) => editDistance(path, root) <= typoDistanceMax)
   const mount = volumeMounts[index]
   if (!mount) return undefined
-  const places = { server: server.name, root, volume: mount.name, path: mount.mountPath }
+  const places = { server: server.names, root, volume: mount.name, path: mount.mountPath }
   const field = [...container.path, 'volumeMounts', index, 'mountPath']
   return remark({ type: 'pagesElsewhere', ...places }, context.podSource(container.pod, field))
 }

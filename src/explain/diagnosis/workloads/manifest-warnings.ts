@@ -10,6 +10,7 @@ import { mayCreate } from '../../../lab/calls/operators'
 import { variablesOf } from '../../../lab/calls/settings'
 import { isStandIn } from '../../../lab/calls/stand-in-images'
 import { findServer } from '../../../lab/calls/store-products'
+import { callsDatabase, runningWebImageOf } from '../../../lab/calls/web-servers'
 import type { Verdict } from '../../../lab/diagnosis/diagnosis'
 import { jsonEqual } from '../../../std/json-equal'
 import { templateOf } from '../../references/pod-template'
@@ -23,11 +24,6 @@ import { unreadVolumeRemark } from '../storage/unread-volumes'
 import { remark } from '../verdict'
 import { standInWarnings } from './stand-in-warnings'
 import { workloadsOf } from './workload-list'
-
-/** The known image that calls its database only for a request. */
-const wordpress = /(^|\/)wordpress($|[:@])/
-const officialWordpress = /^(docker\.io\/)?(library\/)?wordpress($|[:@])(?!cli)/
-const wordpressConfig = '/var/www/html/wp-config.php'
 
 /**
  * The lists of objects with which each workload had no warning. A search takes about a millisecond.
@@ -79,7 +75,7 @@ function nextPodOf(workload: KubeObject): Pod | undefined {
 function localWarnings(context: DiagnosisContext, pod: Pod): readonly Verdict[] {
   const container = podContainers(pod).find(({ spec }) => spec === pod.spec.containers[0])
   if (!container || !context.machinery?.makesCalls) return []
-  if (!isStandIn(container.spec) && !wordpress.test(container.spec.image ?? '')) return []
+  if (!isStandIn(container.spec) && !callsDatabase(container.spec)) return []
   const caller = callerOf(context.objects, container)
   const found = localDatabases(caller)
   if (!found[0] || mayServeLocally(caller, context.objects.list('Service'))) return []
@@ -91,9 +87,9 @@ function localWarnings(context: DiagnosisContext, pod: Pod): readonly Verdict[] 
   )
 }
 
-/** A stand-in fails on such a host at once, but WordPress only with its first request. */
+/** A stand-in fails on such a host at once, but a known web app only with its first request. */
 function missingHostWarning(context: DiagnosisContext, pod: Pod): Verdict | undefined {
-  const container = podContainers(pod).find(({ spec }) => wordpress.test(spec.image ?? ''))
+  const container = podContainers(pod).find(({ spec }) => callsDatabase(spec))
   const { cause, source } = (container && brokenCallVerdict(context, container)) ?? {}
   if (cause?.type !== 'missingObject') return undefined
   return remark({ type: 'missingHost', workload: pod.metadata.name, host: cause.name }, source)
@@ -101,18 +97,21 @@ function missingHostWarning(context: DiagnosisContext, pod: Pod): Verdict | unde
 
 /** Without variables, the official image starts, and shows only a form that asks for a database. */
 function unsetHostWarning(context: DiagnosisContext, pod: Pod): Verdict | undefined {
-  const container = podContainers(pod).find(({ spec }) => officialWordpress.test(spec.image ?? ''))
-  if (!container || container.isInit) return undefined
-  const { command, args, env = [], envFrom = [], volumeMounts = [] } = container.spec
-  // Another program of the image, such as a script that copies its files, needs no database.
-  if (command || args) return undefined
+  const container = podContainers(pod).find(({ spec, isInit }) => !isInit && callsDatabase(spec))
+  const app = container && runningWebImageOf(container.spec)
+  if (!container || !app?.needs) return undefined
+  const { env = [], envFrom = [], volumeMounts = [] } = container.spec
+  const { prefix } = app.needs
   const mayBeConfigured =
     envFrom.length > 0 ||
-    env.some(({ name }) => name.startsWith('WORDPRESS_')) ||
-    volumeMounts.some(({ mountPath }) => isWithin(wordpressConfig, mountPath.replace(/\/$/, '')))
+    env.some(({ name }) => name.startsWith(`${prefix.split('_')[0]}_`)) ||
+    volumeMounts.some(({ mountPath }) => isWithin(app.web.config, mountPath.replace(/\/$/, '')))
   if (mayBeConfigured) return undefined
   const source = context.podSource(pod, [...container.path, 'image'])
-  return remark({ type: 'unsetDatabase', workload: pod.metadata.name }, source)
+  return remark(
+    { type: 'unsetDatabase', workload: pod.metadata.name, variable: `${prefix}_HOST` },
+    source,
+  )
 }
 
 /** Finds the names in a stand-in's variables that no Service has, and that fail no request. */

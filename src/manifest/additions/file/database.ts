@@ -1,31 +1,26 @@
-import { findServer } from '../../../lab/calls/store-products'
+import { productNamed, splitWords } from '../../../lab/calls/products'
+import { shortRepository } from '../../../lab/calls/repository-patterns'
 import { controller, passwordVariable, secret } from '../builders'
 import { blank, type Draft, type Entry, noted, plain } from '../draft'
-import { listening, repositoryOf } from '../images'
+import { listening } from '../images'
 import type { Survey } from '../survey'
 import { namespaceOfFile, podSpecOf, workloadMetadata } from './new-workload'
 
-const images = [
-  { id: 'redis', label: 'Redis', image: 'redis:7.4' },
-  { id: 'postgres', label: 'PostgreSQL', image: 'postgres:17' },
-  { id: 'mysql', label: 'MySQL', image: 'mysql:8.4' },
-  { id: 'mongodb', label: 'MongoDB', image: 'mongo:8.0' },
-]
-
-function draftDatabase(survey: Survey, name: string, image: string): Draft {
-  const { port, family, requires = {} } = findServer([{ name, image }])?.product ?? {}
+function draftDatabase(survey: Survey, name: string): Draft {
+  const { image = name, port, login, requires = {} } = productNamed(name)
   const metadata = workloadMetadata(survey, name)
   const own = plain<string>(metadata.name)
   const password = survey.metadata(`${own}-password`, ['Secret'], namespaceOfFile(survey))
   const required = Object.entries(requires)
-    .filter(([, names]) => names.split(' ').includes(repositoryOf({ name, image })))
+    .filter(([, names]) => splitWords(names).includes(shortRepository(image)))
     .map(([variable]) => passwordVariable(variable, password.name))
   // The other products have a database from their start, or create one on its first use.
+  const [variable] = login?.hasUserDatabase ? [] : splitWords(login?.database)
   const database = noted('Creates this database at the first start', {
-    name: 'MYSQL_DATABASE',
+    name: variable,
     value: blank('app'),
   })
-  const env = family === 'mysql' ? [...required, database] : required
+  const env = variable ? [...required, database] : required
   const container = { name, image, ports: listening(port), env: env.length > 0 ? env : undefined }
   const deployment = controller('Deployment', metadata, { podSpec: podSpecOf(survey, container) })
   return {
@@ -38,11 +33,11 @@ function draftDatabase(survey: Survey, name: string, image: string): Draft {
 }
 
 export const databases = (survey: Survey): readonly Entry[] =>
-  images.map(({ id, label, image }) => ({
+  ['redis', 'postgres', 'mysql', 'mongodb'].map((id) => ({
     id,
-    label,
+    label: productNamed(id).label ?? id,
     term: 'Deployment',
     kinds: ['Deployment'],
     submenu: 'A database',
-    draft: () => draftDatabase(survey, id, image),
+    draft: () => draftDatabase(survey, id),
   }))

@@ -10,7 +10,7 @@ export const oneOffJob = workloadAddition(
     name: 'task',
     label: 'A one-off job',
     term: 'Job',
-    note: 'Runs a pod until it succeeds',
+    note: 'Runs a pod, with up to six retries',
     container,
   },
   job,

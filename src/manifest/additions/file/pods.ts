@@ -37,7 +37,7 @@ export const daemonSet = workloadAddition(
     name: 'agent',
     label: 'A pod on every node',
     term: 'DaemonSet',
-    note: 'Runs one pod on every node',
+    note: 'Runs one pod per node, usually except masters',
     container: shell('agent', endless('watching')),
   },
   (metadata, podSpec) => controller('DaemonSet', metadata, { podSpec }),

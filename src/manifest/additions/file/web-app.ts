@@ -1,6 +1,7 @@
+import { type WebServer, webServers } from '../../../lab/calls/web-servers'
 import { controller } from '../builders'
 import { blank, type Draft, type Entry, noted, plain, unknown } from '../draft'
-import { listening, nginx, wordpressWarning } from '../images'
+import { databaseWarning, listening, neededLabel, nginx } from '../images'
 import type { Survey } from '../survey'
 import { podSpecOf, workloadMetadata } from './new-workload'
 
@@ -16,18 +17,19 @@ export function webApps(survey: Survey): readonly Entry[] {
     }
   }
   const common = { term: 'Deployment', kinds: ['Deployment'], submenu: 'A web app' }
+  const withDatabase = (app: WebServer): Entry => ({
+    ...common,
+    id: app.names,
+    label: app.label ?? app.names,
+    draft() {
+      const image = noted(`${app.label} needs a connection to ${neededLabel(app)}`, app.image)
+      const container = { name: app.names, image, ports: listening(app.web.port) }
+      return { ...draft(app.names, container), warnings: [databaseWarning(app)] }
+    },
+  })
   return [
     { ...common, id: 'web-app', label: 'nginx', draft: () => draft('web', nginx()) },
-    {
-      ...common,
-      id: 'wordpress',
-      label: 'WordPress',
-      draft() {
-        const image = noted('WordPress needs a connection to MySQL', 'wordpress:6.8')
-        const container = { name: 'wordpress', image, ports: listening(80) }
-        return { ...draft('wordpress', container), warnings: [wordpressWarning] }
-      },
-    },
+    ...webServers.filter(({ image, needs }) => image && needs).map(withDatabase),
     {
       ...common,
       id: 'own-image',

@@ -1,9 +1,11 @@
 import type { Deployment } from '../../../api/generated/apps-v1'
 import type { PersistentVolumeClaim } from '../../../api/generated/core-v1'
+import { webImageOf } from '../../../lab/calls/web-servers'
 import { object } from '../builders'
 import { blank, type Entry, noted } from '../draft'
 import type { Survey } from '../survey'
 import { hasReplicas, type Workload } from '../workload'
+import { dataOf } from './disk'
 import { editWorkload, sharedLabels } from './edit-workload'
 import { fillResources } from './resources'
 
@@ -21,6 +23,15 @@ function refusalOf(survey: Survey, workload: Workload): string | false {
   return claims.some(isExclusive)
     ? "Pods on other nodes can't use its disk"
     : sharedLabels(survey, workload)
+}
+
+/** Returns a warning for a web app whose pods each save their own files. */
+function ownFilesWarning(workload: Workload): string | false {
+  const { label, saves } = webImageOf(workload.main) ?? {}
+  const { persistentVolumeClaim, nfs } = dataOf(workload)?.mount?.volume ?? {}
+  const isShared = nfs || (persistentVolumeClaim && workload.kind !== 'StatefulSet')
+  if (!saves || isShared) return false
+  return `Each pod of ${label} has its own ${saves}, so a second pod needs a disk that all share.`
 }
 
 export const autoscaler = (survey: Survey, workload: Workload): Entry => ({
@@ -49,6 +60,7 @@ export const autoscaler = (survey: Survey, workload: Workload): Entry => ({
     // Each Apply would undo the autoscaler's choice.
     const replicas =
       spec.replicas === undefined ? [] : [{ path: ['spec', 'replicas'], value: undefined }]
+    const liveCount = survey.live(workload.object as Deployment)?.spec.replicas ?? 1
     const { live } = survey.app
     const hasMetrics = live.some(({ metadata }) => metadata.name.startsWith('metrics-server'))
     return editWorkload(survey, workload, {
@@ -58,6 +70,10 @@ export const autoscaler = (survey: Survey, workload: Workload): Entry => ({
       warnings: [
         replicas.length > 0 &&
           'The line replicas is removed, because the autoscaler sets that now.',
+        replicas.length > 0 &&
+          liveCount > 1 &&
+          `The next Apply takes ${name} down to one pod, until the autoscaler acts.`,
+        ownFilesWarning(workload),
         !hasMetrics && 'The autoscaler needs metrics-server, which this cluster lacks.',
       ],
     })

@@ -1,14 +1,14 @@
+import { splitWords } from '../../../lab/calls/products'
 import { variablesOf } from '../../../lab/calls/settings'
+import { webImageOf, webServerOf } from '../../../lab/calls/web-servers'
 import { append, blank, type Draft, type Entry, firstFree, noted, plain } from '../draft'
-import { repositoryOf, webServerOf } from '../images'
+import { neededLabel } from '../images'
 import { admit } from '../policies'
 import type { Survey } from '../survey'
 import type { Workload } from '../workload'
 import { newService } from './address'
 import { editWorkload, needsDatabase } from './edit-workload'
 import { loginOf } from './login'
-
-const isWordpress = ({ main }: Workload) => repositoryOf(main) === 'wordpress'
 
 /** Returns the Service that leads to a workload's port. `object` is undefined if it exists. */
 function serviceFor(survey: Survey, callee: Workload, isNameBlank: boolean) {
@@ -26,7 +26,6 @@ function serviceFor(survey: Survey, callee: Workload, isNameBlank: boolean) {
 
 /** Returns the first part of the variables' names, such as `DB`. */
 function prefixOf(survey: Survey, caller: Workload, { store }: Workload): string {
-  if (isWordpress(caller)) return 'WORDPRESS_DB'
   const isSql = store?.family === 'postgres' || store?.family === 'mysql'
   const word = isSql ? 'db' : (store?.family ?? store?.names.split(/[ /-]/)[0] ?? 'api')
   const names = [...variablesOf(survey.callerOf(caller)).keys()]
@@ -35,9 +34,9 @@ function prefixOf(survey: Survey, caller: Workload, { store }: Workload): string
 }
 
 function variablesFor(survey: Survey, caller: Workload, callee: Workload, host: object) {
-  const prefix = prefixOf(survey, caller, callee)
-  const nameOf = (part: string) =>
-    isWordpress(caller) ? `${prefix}_${part}` : blank(`${prefix}_${part}`)
+  const needs = webImageOf(caller.main)?.needs
+  const prefix = needs?.prefix ?? prefixOf(survey, caller, callee)
+  const nameOf = (part: string) => (needs ? `${prefix}_${part}` : blank(`${prefix}_${part}`))
   const login = Object.entries(loginOf(survey, callee)).flatMap(([part, value]) => {
     if (!value) return []
     const variable = { name: nameOf(part), ...value }
@@ -45,7 +44,7 @@ function variablesFor(survey: Survey, caller: Workload, callee: Workload, host: 
       ? noted('The same password that the database has', variable)
       : variable
   })
-  const note = isWordpress(caller)
+  const note = needs
     ? "The name of the database's Service"
     : "The Service's name. Your code must read it"
   return [noted(note, { name: nameOf(callee.store ? 'HOST' : 'URL'), ...host }), ...login]
@@ -91,10 +90,11 @@ function refusalOf(survey: Survey, caller: Workload, callee: Workload): string |
   const login = loginOf(survey, callee)
   if (callee.namespace !== caller.namespace && Object.values(login).some((one) => one?.valueFrom))
     return 'Its password is in another namespace'
-  if (!isWordpress(caller)) return false
-  if (!needsDatabase(survey, caller)) return 'WordPress has its database already'
+  const app = webImageOf(caller.main)
+  if (!app?.needs) return false
+  if (!needsDatabase(survey, caller)) return `${app.label} has its database already`
   if (!login.PASSWORD) return `${callee.name} sets no password`
-  return !login.NAME && `${callee.name} sets no MYSQL_DATABASE`
+  return !login.NAME && `${callee.name} sets no ${splitWords(callee.store?.login?.database)[0]}`
 }
 
 export function connections(survey: Survey, caller: Workload): readonly Entry[] {
@@ -103,12 +103,12 @@ export function connections(survey: Survey, caller: Workload): readonly Entry[] 
     { ...common, label: 'A connection', disabled, draft: () => ({ summary: '' }) },
   ]
   if (caller.store) return none('A database only answers calls')
-  if (webServerOf(caller.main)?.isStatic)
-    return none(`${repositoryOf(caller.main).replace(/.*\//, '')} calls no database`)
+  const app = webImageOf(caller.main)
+  if (app && !app.needs && webServerOf(caller.main)) return none(`${app.names} calls no database`)
   const callees = survey.workloads
     .filter((one) => one !== caller && one.port && !one.isBatch)
-    .filter(({ store }) => !isWordpress(caller) || store?.family === 'mysql')
-  if (callees.length === 0) return none(`Add ${isWordpress(caller) ? 'MySQL' : 'a database'} first`)
+    .filter(({ store }) => !app?.needs || store?.family === app.needs.database)
+  if (callees.length === 0) return none(`Add ${app?.needs ? neededLabel(app) : 'a database'} first`)
   const upstream = upstreamOf(survey, caller)
   return callees.map((callee) => {
     const { name, namespace } = callee

@@ -2,63 +2,108 @@ import type { Deployment, StatefulSet } from '../../../api/generated/apps-v1'
 import type { CronJob, Job } from '../../../api/generated/batch-v1'
 import type { StorageClass } from '../../../api/generated/storage-v1'
 import { defaultClassOf, noProvisioner } from '../../../api/storage/claims'
-import { dataDirectoryOf, isBitnami, isWithin, mountsOf } from '../../../lab/calls/data-directory'
+import {
+  dataDirectoryOf,
+  defaultDirectory,
+  isBitnami,
+  isWithin,
+  mountsOf,
+} from '../../../lab/calls/data-directory'
+import { type WebServer, webImageOf, webServerOf } from '../../../lab/calls/web-servers'
 import type { FieldEdit } from '../addition'
 import { claim, claimSpec } from '../builders'
 import { append, blank, type Draft, type Entry, noted, type Text, unknown } from '../draft'
-import { webServerOf } from '../images'
 import type { Survey } from '../survey'
 import { freeMount, type Workload, withClaimTemplates } from '../workload'
 import { editWorkload } from './edit-workload'
 
 const bitnamiUser = 1001
 
-/** Undefined unless the image keeps its data in a known folder. `volume` is the one that has it now. */
-function dataOf(workload: Workload) {
+const parentOf = (path: string) => path.replace(/\/[^/]*$/, '')
+
+/** An empty disk would hide a static server's pages, so it goes beside them. */
+export const diskPathOf = ({ root, saves }: WebServer) => (saves ? root : `${parentOf(root)}/data`)
+
+/** Undefined unless the image keeps its data in a known folder. `mount` is the one that has it now. */
+export function dataOf(workload: Workload) {
   const spec = withClaimTemplates(workload)
-  const path = webServerOf(workload.main)?.diskPath
-  if (!path) return dataDirectoryOf(spec)
+  const server = webServerOf(workload.main)
+  const data = server ? undefined : dataDirectoryOf(spec)
+  const path = server ? diskPathOf(server) : data?.path
+  if (!path) return undefined
   const mount = mountsOf(spec, workload.main).find(({ at }) => isWithin(path, at))
-  return { path, volume: mount?.volume }
+  return { path, mount: data?.hiddenMount ? undefined : mount }
+}
+
+/** Returns where to mount a new disk for a data folder. The image's documented place is preferred. */
+function mountPathFor({ store, main }: Workload, path: string): string {
+  const usual = store && defaultDirectory({ product: store, container: main })
+  const place = usual && isBitnami(main) ? parentOf(usual) : usual
+  return place && isWithin(path, place) ? place : path
+}
+
+/**
+ * Returns what keeps a database's data out of a disk's top folder, which has `lost+found`. The kubelet
+ * creates a `subPath` as root, so a server that must own its folder gets a variable instead.
+ */
+function subfolderFor({ store, main, mainPath }: Workload, path: string) {
+  if (!store || store.family === 'redis' || store.family === 'mongo') return {}
+  const name = store.subdirectoryBy
+  if (!name) return { subPath: noted("A subfolder, without the disk's lost+found", 'data') }
+  // Since version 18, PostgreSQL creates a subfolder itself.
+  if (store.directory && path === parentOf(store.directory)) return {}
+  const variable = noted('The database creates this subfolder of the disk', {
+    name,
+    value: `${path}/${name.toLowerCase()}`,
+  })
+  const at = main.env?.findLastIndex((one) => one.name === name) ?? -1
+  const env = [...mainPath, 'env']
+  return {
+    edits: at < 0 ? append(env, main.env, variable) : [{ path: [...env, at], value: variable }],
+  }
 }
 
 /**
  * Returns the edits that mount a claim, or without one a claim template, with the volume's name. An
- * emptyDir that has the data is replaced.
+ * emptyDir that has the data is replaced, and a mount that lacks its volume gets the disk.
  */
 export function mountDisk(workload: Workload, claimName?: Text) {
-  const { main, mainPath, spec, specPath, store } = workload
+  const { main, mainPath, spec, specPath } = workload
   const data = dataOf(workload)
-  const old = data?.volume
+  const old = data
+    ? data.mount
+    : mountsOf(withClaimTemplates(workload), main).find(({ volume }) => !volume)
   const free = freeMount(workload, 'data', '/data')
   const name = old?.name ?? blank(free.name)
+  const mountPath = old?.at ?? (data && mountPathFor(workload, data.path))
+  const { subPath, edits = [] } =
+    data && mountPath === data.path ? subfolderFor(workload, data.path) : {}
   const volume =
     claimName &&
     noted('Gives the claimed disk to the pod', { name, persistentVolumeClaim: { claimName } })
-  const isPicky = store && store.family !== 'redis' && store.family !== 'mongo'
-  const subPath = isPicky
-    ? noted('A subfolder, because the database needs it empty', 'data')
-    : undefined
-  const mounts = [...mainPath, 'volumeMounts']
+  const [mounts, volumes] = [
+    [...mainPath, 'volumeMounts'],
+    [...specPath, 'volumes'],
+  ]
+  const added = volume ? append(volumes, spec.volumes, volume) : []
   if (old) {
-    const at = main.volumeMounts?.findIndex((mount) => mount.name === old.name) ?? 0
-    const needsSubPath = subPath && !main.volumeMounts?.[at]?.subPath
+    const at = main.volumeMounts?.findIndex((one) => one.mountPath === old.mountPath) ?? 0
+    const hasSubPath = old.subPath || old.subPathExpr
+    const inner =
+      subPath && !hasSubPath ? [{ path: [...mounts, at, 'subPath'], value: subPath }] : []
     // A claim template takes the place of the volume of its name.
-    const replaced = {
-      path: [...specPath, 'volumes', spec.volumes?.indexOf(old) ?? 0],
-      value: volume,
-    }
-    const hidden = needsSubPath ? [{ path: [...mounts, at, 'subPath'], value: subPath }] : []
-    return { name, edits: [...hidden, replaced] }
+    const replaced = old.volume && [
+      { path: [...volumes, spec.volumes?.indexOf(old.volume) ?? 0], value: volume },
+    ]
+    return { name, edits: [...edits, ...inner, ...(replaced ?? added)] }
   }
-  const mount = data
-    ? noted('The disk appears as this folder', { name, mountPath: data.path, subPath })
+  const mount = mountPath
+    ? noted('The disk appears as this folder', { name, mountPath, subPath })
     : noted('Type the folder where your program saves files', {
         name,
         mountPath: unknown(free.path),
       })
-  const volumes = volume ? append([...specPath, 'volumes'], spec.volumes, volume) : []
-  return { name, edits: [...append(mounts, main.volumeMounts, mount), ...volumes] }
+  return { name, edits: [...edits, ...append(mounts, main.volumeMounts, mount), ...added] }
 }
 
 /** Returns the edits that keep two pods from needing the disk at once. */
@@ -75,9 +120,9 @@ function onePodAtATime({ kind, object }: Workload): readonly FieldEdit[] {
 }
 
 /** A new disk belongs to root. */
-function writableByUser({ main, spec, specPath }: Workload): readonly FieldEdit[] {
+function writableByUser({ main, spec, specPath, store }: Workload): readonly FieldEdit[] {
   const { runAsUser, fsGroup } = { ...spec.securityContext, ...main.securityContext }
-  const user = runAsUser ?? (isBitnami(main) ? bitnamiUser : 0)
+  const user = runAsUser ?? (isBitnami(main) ? bitnamiUser : (store ?? webImageOf(main))?.user)
   if (!user || fsGroup !== undefined) return []
   const value = noted("Lets the pod's user write to the disk", user)
   return [{ path: [...specPath, 'securityContext', 'fsGroup'], value }]
@@ -117,8 +162,9 @@ function refusalOf(survey: Survey, workload: Workload): string | false {
   const hasOther =
     store &&
     !data &&
-    mountsOf(withClaimTemplates(workload), workload.main).some(({ isLasting }) => isLasting)
-  if (hasOther || (data?.volume && !data.volume.emptyDir)) return 'It has a disk already'
+    mountsOf(withClaimTemplates(workload), workload.main).some((one) => one.volume && one.isLasting)
+  const volume = data?.mount?.volume
+  if (hasOther || (volume && !volume.emptyDir)) return 'It has a disk already'
   if (kind === 'StatefulSet') return false
   if (kind === 'DaemonSet' || survey.referrers('HorizontalPodAutoscaler', object).length > 0)
     return "Pods on different nodes can't share a disk"

@@ -2,9 +2,10 @@
 import { selectorMatches } from '../../../api/machinery/selectors'
 import { dataDirectoryOf } from '../../../lab/calls/data-directory'
 import { variablesOf } from '../../../lab/calls/settings'
+import { webImageOf } from '../../../lab/calls/web-servers'
 import type { FieldEdit } from '../addition'
 import { type Draft, firstFree, noted } from '../draft'
-import { repositoryOf, wordpressWarning } from '../images'
+import { databaseWarning } from '../images'
 import type { Survey } from '../survey'
 import { type Workload, withClaimTemplates, workloadOf } from '../workload'
 
@@ -18,10 +19,12 @@ interface WorkloadDraft extends Pick<Draft, 'warnings'> {
   readonly following?: readonly object[]
 }
 
-/** Returns a warning for a WordPress that has no database. */
+/** Returns a warning for a web app that needs a database, and names none. */
 export function needsDatabase(survey: Survey, workload: Workload): string | false {
-  if (repositoryOf(workload.main) !== 'wordpress') return false
-  return !variablesOf(survey.callerOf(workload)).has('WORDPRESS_DB_HOST') && wordpressWarning
+  const app = webImageOf(workload.main)
+  if (!app?.needs) return false
+  const hasHost = variablesOf(survey.callerOf(workload)).has(`${app.needs.prefix}_HOST`)
+  return !hasHost && databaseWarning(app)
 }
 
 /** Returns the reason why no object can select only this workload's pods. False if one can. */

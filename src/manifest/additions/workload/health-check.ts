@@ -1,9 +1,10 @@
 import { isWithin } from '../../../lab/calls/data-directory'
+import { webServerOf } from '../../../lab/calls/web-servers'
 import { portCheck } from '../builders'
 import { blank, type Entry, noted } from '../draft'
-import { webServerOf } from '../images'
 import type { Survey } from '../survey'
 import type { Workload } from '../workload'
+import { diskPathOf } from './disk'
 import { editWorkload } from './edit-workload'
 
 const probes = [
@@ -24,11 +25,11 @@ const probes = [
 /** Whether it is known to answer at `/`: no volume replaces its pages or its configuration. */
 function servesOwnPage({ main, port }: Workload): boolean {
   const server = webServerOf(main)
-  if (!server?.isStatic || server.port !== port) return false
+  if (!server || server.needs || server.web.port !== port) return false
   return !main.volumeMounts?.some(
     ({ mountPath }) =>
       isWithin(server.root, mountPath.replace(/\/$/, '')) ||
-      /nginx|conf/.test(mountPath.replace(server.diskPath, '')),
+      /nginx|conf/.test(mountPath.replace(diskPathOf(server), '')),
   )
 }
 

@@ -48,7 +48,7 @@ export const networkPolicy = (survey: Survey, workload: Workload): Entry => ({
     const podSelector = noted('The pods that it protects', { matchLabels: selector })
     const spec = { podSelector, ingress: rulesOf(survey, workload) }
     const added = object('networking.k8s.io/v1', 'NetworkPolicy', metadata, { spec })
-    const following = [noted('Blocks all callers but those listed', added)]
+    const following = [noted("Blocks unlisted callers, except the pod's own node", added)]
     return editWorkload(survey, workload, { noun: 'a NetworkPolicy', edits, following })
   },
 })

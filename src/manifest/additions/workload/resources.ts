@@ -2,9 +2,9 @@ import type { Container } from '../../../api/generated/core-v1'
 import { compareQuantity, parseQuantity } from '../../../api/machinery/quantity'
 import { isStandIn } from '../../../lab/calls/stand-in-images'
 import { findServer } from '../../../lab/calls/store-products'
+import { webServerOf } from '../../../lab/calls/web-servers'
 import type { FieldEdit } from '../addition'
 import { blank, type Entry, noted } from '../draft'
-import { webServerOf } from '../images'
 import type { Survey } from '../survey'
 import type { Workload } from '../workload'
 import { editWorkload } from './edit-workload'
@@ -25,9 +25,7 @@ const sizes = {
 export function usualResources(container: Container) {
   const store = findServer([container])?.product
   if (store) return store.family === 'redis' ? sizes.small : sizes.large
-  return isStandIn(container) || webServerOf(container)?.isStatic === false
-    ? sizes.medium
-    : sizes.small
+  return isStandIn(container) || webServerOf(container)?.needs ? sizes.medium : sizes.small
 }
 
 function isAbove(a: string | number | undefined, b: string): boolean {
