@@ -21,7 +21,7 @@ import { RunningApp } from './running-app'
 import { draftsOf, writeAddition } from './write-addition'
 
 const additionsMax = 12
-const webImage = /^(nginx:1\.28|wordpress:6\.8|you\/)/
+const webImage = /^(nginx:1\.30|wordpress:7\.2|you\/)/
 /** These need earlier additions, so a fair choice would seldom reach them. */
 const rareIds = ['connection', 'ingress', 'service', 'disk']
 

@@ -24,7 +24,7 @@ spec:
     spec:
       containers:
         - name: wordpress
-          image: wordpress:6.8
+          image: wordpress:7.2
           ports:
             - containerPort: 80
 `

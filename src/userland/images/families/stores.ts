@@ -99,7 +99,7 @@ function mongo({ version }: ImageTag): ImageContents {
     programs: {
       entrypoint: lazyServer((servers) => servers.mongoEntrypoint),
       mongod: lazyServer((servers) => (process) => servers.mongod(process, major)),
-      mongosh: lazyServer((servers) => servers.mongosh),
+      mongosh: lazyServer((servers) => (process) => servers.mongosh(process, major)),
       mongo: lazyServer((servers) => servers.mongosh),
       gosu,
       numactl: lazyServer((servers) => servers.numactl),

@@ -1,3 +1,4 @@
+import { resolveImageVersion } from '../../../api/machinery/image-tags'
 import type { FileList } from '../../files/build'
 import { newDirectory, newProgram } from '../../files/node'
 import { defaultPath } from '../../shell/execute'
@@ -131,6 +132,14 @@ function serverRequiringFile(name: string, path: string, text: string, ports: re
   })
 }
 
+/** Before 7.2, the image reports WordPress's version as PHP's, and stored runs have that output. */
+function wordpressPhpVersion({ version, text }: ImageTag): string {
+  const [, release = '8.3'] = /php(\d\.\d)/.exec(text) ?? []
+  return Number.parseFloat(version) < 7.2
+    ? version
+    : (resolveImageVersion('php', release) ?? release)
+}
+
 /** Images of web servers and proxies other than nginx, and Docker's `hello-world`. */
 export const webImages = [
   image('httpd', 58.7, httpd),
@@ -160,7 +169,8 @@ export const webImages = [
       path.endsWith('.php') ? '<?php\n' : '',
     ])
     const entrypoint = { 'usr/local/bin/docker-entrypoint.sh': newProgram('entrypoint') }
-    const base = php(tag, { ...Object.fromEntries(sources), ...entrypoint }, wordpressScripts)
+    const files = { ...Object.fromEntries(sources), ...entrypoint }
+    const base = php({ ...tag, version: wordpressPhpVersion(tag) }, files, wordpressScripts)
     const start: Program = (process) => wordpressEntrypoint(process, tag.version)
     const programs = { ...base.programs, entrypoint: start }
     return { ...base, entrypoint: ['docker-entrypoint.sh'], volumes: ['/var/www/html'], programs }

@@ -19,9 +19,11 @@ export interface MongoContext {
   /** The replica set name from `--replSet`. Undefined if replication is not enabled. */
   readonly replicaSet: string | undefined
   readonly hostname: string
+  readonly version: string
 }
 
-export const serverVersion = '8.0.15'
+/** Returns the version that a server reports. `major` is undefined outside the official image. */
+export const serverVersion = (major?: number) => (major === 7 ? '7.0.40' : '8.0.15')
 
 const valueResult = (json: Json): MongoResult => ({ value: json })
 const unknownResult: MongoResult = { isUnknown: true }
@@ -59,7 +61,7 @@ export function runMongoCommand(context: MongoContext, line: string): MongoResul
     }
   }
   if (text === 'db') return { text: `${context.database}\n` }
-  if (/^db\.version\(\)$/.test(text)) return { text: `${serverVersion}\n` }
+  if (/^db\.version\(\)$/.test(text)) return { text: `${context.version}\n` }
   const healthCheck = runHealthCheck(text)
   if (healthCheck) return healthCheck
   const [, object, field] = /^((?:db|rs)\..*\))\.(\w+)$/s.exec(text) ?? []

@@ -66,7 +66,7 @@ export function* mongod(process: Process, major?: number): Task<number> {
   const flagValue = (name: string) =>
     args.includes(name) ? args[args.indexOf(name) + 1] : undefined
   if (args.some((arg) => /^--?version$/.test(arg))) {
-    yield* process.print(`db version v${serverVersion}\n`)
+    yield* process.print(`db version v${serverVersion(major)}\n`)
     return 0
   }
   const rolePort = args.includes('--configsvr') ? 27_019 : args.includes('--shardsvr') && 27_018
@@ -121,6 +121,7 @@ export function* mongod(process: Process, major?: number): Task<number> {
         newId,
         replicaSet: flagValue('--replSet'),
         hostname: computer.hostname,
+        version: serverVersion(major),
       }
       const result = runMongoCommand(context, request.line)
       if (request.line.includes('.createUser(')) storage.allowOtherUsers()
@@ -185,7 +186,7 @@ const shellOptions = {
 }
 
 /** The MongoDB shell: sends each line to the server and prints the reply. */
-export function* mongosh(process: Process): Task<number> {
+export function* mongosh(process: Process, major?: number): Task<number> {
   const options = yield* parseKnownOptions(process, shellOptions)
   if (typeof options === 'number') return options
   if (options.has('version')) {
@@ -276,7 +277,7 @@ export function* mongosh(process: Process): Task<number> {
     return 0
   }
   yield* process.print(
-    `Current Mongosh Log ID:\t0\nConnecting to:\t\tmongodb://${host}:${port}/?directConnection=true\nUsing MongoDB:\t\t${serverVersion}\nUsing Mongosh:\t\t2.5.9\n\n`,
+    `Current Mongosh Log ID:\t0\nConnecting to:\t\tmongodb://${host}:${port}/?directConnection=true\nUsing MongoDB:\t\t${serverVersion(major)}\nUsing Mongosh:\t\t2.5.9\n\n`,
   )
   const readLine = newLineReader(process.input)
   for (;;) {
