@@ -1,6 +1,6 @@
 // Says why a write has started and stopped no pod, where a newcomer expects that it does.
 
-import type { ReplicaSet } from '../../api/generated/apps-v1'
+import type { DaemonSet, ReplicaSet } from '../../api/generated/apps-v1'
 import type { CronJob } from '../../api/generated/batch-v1'
 import type { ConfigMap, PersistentVolumeClaim, Pod, Service } from '../../api/generated/core-v1'
 import type { NetworkPolicy } from '../../api/generated/networking-v1'
@@ -10,6 +10,7 @@ import { isPodActive } from '../../api/machinery/pod-phase'
 import { selectorMatches } from '../../api/machinery/selectors'
 import { toleratedSeconds } from '../../api/machinery/toleration'
 import { keyOf } from '../../api/object'
+import { shortRepository } from '../../lab/calls/repository-patterns'
 import type { LabCommand } from '../../lab/commands/commands'
 import { dockerPlace } from '../../lab/commands/docker'
 import { shortImage } from '../../lab/explanations/pod-names'
@@ -65,6 +66,12 @@ const node: Rule = ({ before, written }, { objects }) => {
   return isRelabelled && noPod("The scheduler reads a node's labels only when it places a pod.")
 }
 
+/** Canal runs flannel beside Calico, which enforces policies. */
+const runsOnlyFlannel = ({ spec }: DaemonSet) =>
+  spec.template.spec?.containers.every(({ image = '' }) =>
+    shortRepository(image).endsWith('flannel'),
+  )
+
 const networkPolicy: Rule = ({ object, isGone }, { objects, machinery }, it) => {
   const { spec, metadata } = object as NetworkPolicy
   const pods = activePods(objects, metadata.namespace).filter((pod) =>
@@ -72,9 +79,7 @@ const networkPolicy: Rule = ({ object, isGone }, { objects, machinery }, it) => 
   )
   if (pods.length === 0) return noPod('Its podSelector matches none.')
   if (isGone) return `${it} no longer applies to ${sharesText(sharesOf(pods))}.`
-  const hasFlannel = objects
-    .list('DaemonSet')
-    .some((one) => one.metadata.name === 'kube-flannel-ds')
+  const hasFlannel = objects.list('DaemonSet').some(runsOnlyFlannel)
   if (hasFlannel) return noPod("The network plugin, flannel, doesn't enforce policies.")
   const directions = formatList(spec.policyTypes ?? []).toLowerCase()
   const dns = activePods(objects, 'kube-system').find(

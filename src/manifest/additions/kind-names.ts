@@ -1,23 +1,9 @@
-const shortNames: ReadonlyMap<string, string> = new Map(
-  Object.entries({
-    ConfigMap: 'cm',
-    CronJob: 'cj',
-    DaemonSet: 'ds',
-    Deployment: 'deploy',
-    HorizontalPodAutoscaler: 'hpa',
-    Ingress: 'ing',
-    Namespace: 'ns',
-    NetworkPolicy: 'netpol',
-    PersistentVolumeClaim: 'pvc',
-    Pod: 'po',
-    PodDisruptionBudget: 'pdb',
-    ResourceQuota: 'quota',
-    Service: 'svc',
-    ServiceAccount: 'sa',
-    StatefulSet: 'sts',
-  }),
-)
+import { API_GROUPS } from '../../api/machinery/discovery'
 
-/** Returns a kind, and then the short name that kubectl accepts for it. */
-export const namesOfKind = (kind: string): readonly string[] =>
-  [kind, shortNames.get(kind) ?? []].flat()
+const resources = API_GROUPS.flatMap(({ versions }) => versions[0]?.resources ?? [])
+
+/** Returns a kind, and then the short names that kubectl accepts for it. */
+export const namesOfKind = (kind: string): readonly string[] => [
+  kind,
+  ...(resources.find((one) => one.kind === kind && one.shortNames)?.shortNames ?? []),
+]
