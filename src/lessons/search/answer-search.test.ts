@@ -51,6 +51,11 @@ it.each(['install Istio', 'minikube start hangs on windows', 'qqqq', 'wie lösch
   (query) => expect(firstFor(query)).toBeUndefined(),
 )
 
+it('takes no plain word for a short name', async () => {
+  const { shortNames } = await (await fetch(indexUrl)).json()
+  expect([shortNames.svc, shortNames.no, shortNames.ip]).toEqual(['Service', undefined, undefined])
+})
+
 it('defines each term by each of its names, above its example', () => {
   for (const { name, otherNames, example } of terms) {
     for (const one of [name, ...otherNames]) {

@@ -117,8 +117,8 @@ function shortNames(): SearchIndexFile['shortNames'] {
     for (const name of value?.shortNames ?? []) kinds.set(name, value.kind)
     return value
   })
-  // As a plain word, it means a container's limits.
-  kinds.delete('limits')
+  // In a question, these are plain words, and don't mean LimitRange, Node or IPAddress.
+  for (const word of ['limits', 'no', 'ip']) kinds.delete(word)
   return Object.fromEntries(kinds)
 }
 

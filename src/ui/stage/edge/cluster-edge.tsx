@@ -6,6 +6,7 @@ import { useSession } from '../../session/owners/contexts'
 import { useLab, useValue } from '../../session/sources/hooks'
 import { Card } from '../cards/card'
 import { useStageContext } from '../stage-context'
+import { originOf } from './origin'
 
 const StopMark = lazyComponent(() => import('./stop-mark'))
 
@@ -15,7 +16,7 @@ export function ClusterEdge() {
   const stopped = useValue(stoppedAddressOf(useSession()))
   // The mark leaves You, so it can't stand for a request of the visitors.
   const isVisit = useLab(
-    (lab) => lab?.traffic?.some(({ url }) => !!stopped && url.includes(stopped)),
+    (lab) => lab?.traffic?.some(({ url }) => originOf(url).host === stopped),
     [stopped],
   )
   if (!layout.edge) return null

@@ -4,17 +4,16 @@ import type { Service } from '../../../api/generated/core-v1'
 import { balancerAddresses } from '../../../lab/entrances/addresses'
 import type { EntryPoint } from '../../../lab/entrances/entry-points'
 import { isBalancerProxy } from '../../kinds/service/traffic-model'
+import { originOf } from './origin'
 
 export interface DoorTables {
   readonly services: readonly Service[]
   readonly entryPoints: readonly EntryPoint[]
 }
 
-const ORIGIN = /^(?:(\w+):\/\/)?\[?([^/]*?)\]?(?::(\d+))?(?:[/?#]|$)/
-
 /** Returns the door through which a request from outside enters. Undefined if its address leads to none. */
 export function doorNameOf(url: string, { services, entryPoints }: DoorTables): string | undefined {
-  const [, scheme, host = '', port = scheme === 'https' ? '443' : '80'] = ORIGIN.exec(url) ?? []
+  const { host, port } = originOf(url)
   const entryPoint = entryPoints.find(
     ({ address, urls }) => address === host || urls.some((one) => one.split('/')[0] === host),
   )
