@@ -30,6 +30,12 @@ export interface Written {
   readonly places: readonly ({ readonly line: number; readonly value?: TextRange } | undefined)[]
 }
 
+/**
+ * `advice` says how to reformat a line that prevents the edit. Undefined if an edit would change
+ * another value too, as behind an anchor, an alias or a merge key.
+ */
+export type WriteResult = Written | { readonly advice: string } | undefined
+
 /** Replaces as many lines as it has, from the 1-based `line` on. One of them may hold a line break. */
 export interface LineEdit {
   readonly line: number
@@ -74,7 +80,7 @@ export interface ManifestResults {
   readonly format: FormatResult
   readonly notes: AnnotatedManifest
   readonly review: readonly ReviewedDocument[]
-  readonly write: Written | undefined
+  readonly write: WriteResult
   readonly yaml: readonly string[]
 }
 

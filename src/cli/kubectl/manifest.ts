@@ -1,6 +1,8 @@
 // Reads the manifests that `-f` names, like cli-runtime's `Builder.FilenameParam` and
 // `StreamVisitor`.
 
+import { parseDocumentStream } from '../../api/machinery/documents'
+import { listItems } from '../../api/machinery/list-items'
 import type { KubeObject } from '../../api/object'
 import { decodeValue, jsonType } from '../../api/schema/decode-value'
 import { structOfKind } from '../../api/schema/schema'
@@ -11,7 +13,6 @@ import type { UserFiles } from '../../userland/files/file-system'
 import { readAll, readPath } from '../../userland/shell/streams'
 import { CliFailure } from '../cobra/failure'
 import type { Call } from './call'
-import { parseDocumentStream } from './documents'
 import { throwAll } from './failure'
 import { isUrl, readManifestUrl } from './manifest-url'
 
@@ -121,7 +122,7 @@ interface ParseResult {
 function parseObjects(text: string, source: string): ParseResult {
   const { values, error } = parseDocumentStream(text)
   const objects: ManifestObject[] = []
-  const all = (values as readonly KubeObject[]).flatMap(flattenList)
+  const all = values.flatMap(flattenList)
   const count = all.length
   try {
     for (const object of all) objects.push({ object: requireValidObject(object, source), source })
@@ -133,11 +134,8 @@ function parseObjects(text: string, source: string): ParseResult {
   return { objects, count: count + 1, failure: new CliFailure(`error parsing ${source}: ${error}`) }
 }
 
-function flattenList(value: KubeObject): readonly KubeObject[] {
-  const { items } = (value ?? {}) as { items?: readonly KubeObject[] }
-  return value?.kind?.endsWith('List') && Array.isArray(items)
-    ? items.flatMap(flattenList)
-    : [value]
+function flattenList(value: unknown): readonly KubeObject[] {
+  return listItems(value)?.flatMap(flattenList) ?? [value as KubeObject]
 }
 
 function requireValidObject(object: KubeObject, source: string): KubeObject {

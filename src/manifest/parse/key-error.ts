@@ -1,22 +1,39 @@
-import { isCollection, isPair, isScalar, type Node, type Scalar } from 'yaml'
+import {
+  type Document,
+  isAlias,
+  isCollection,
+  isPair,
+  isScalar,
+  type Node,
+  type Scalar,
+  visit,
+} from 'yaml'
 import { ODD_SPACE, oddSpaceAdvice } from '../../std/odd-spaces'
 import { HELM_TEMPLATE } from './syntax-error'
 
-export interface KeyError {
+interface KeyError {
   readonly message: string
   readonly key: Node
 }
 
-/** Finds the first bad key of a map: a Helm template expression, or one with an odd space. */
-export function findKeyError(items: readonly unknown[]): KeyError | undefined {
-  for (const { key } of items.filter(isPair)) {
-    // YAML parses `{{ .Values.name }}` as a map whose key is a map.
-    if (isCollection(key)) return { message: HELM_TEMPLATE, key }
-    if (!isScalar(key)) continue
-    const [odd] = ODD_SPACE.exec(String(key.value)) ?? []
-    if (odd) return { message: oddSpaceAdvice(odd, 'here'), key }
-  }
-  return undefined
+/** Finds the first Helm template expression, key with an odd space, or alias without an anchor. */
+export function findKeyError(tree: Document.Parsed): KeyError | undefined {
+  const anchors = new Set<string | undefined>()
+  let found: KeyError | undefined
+  visit(tree, {
+    Node(position, node) {
+      const isKey = position === 'key'
+      const [odd] = (isKey && isScalar(node) && ODD_SPACE.exec(String(node.value))) || []
+      // YAML parses `{{ .Values.name }}` as a map whose key is a map.
+      if (isKey && isCollection(node)) found = { message: HELM_TEMPLATE, key: node }
+      else if (odd) found = { message: oddSpaceAdvice(odd, 'here'), key: node }
+      else if (isAlias(node) && !anchors.has(node.source))
+        found = { message: `unknown anchor '${node.source}' referenced`, key: node }
+      anchors.add(node.anchor)
+      return found && visit.BREAK
+    },
+  })
+  return found
 }
 
 /** Finds the keys of a map that repeat an earlier one. kubectl uses the last value. */

@@ -111,6 +111,26 @@ describe('parseManifest', () => {
     expect(errors.map((error) => error.message)).toEqual([message])
   })
 
+  it('accepts wrapped lists and strings as kubectl does, and finds the fields after them', () => {
+    const { documents, errors, locate } = parseManifest(
+      `${pod('a')}  args: ["x", # first\n"y"]\n  text: "one\ntwo"\n  last: 1\n`,
+    )
+    expect(errors).toEqual([])
+    expect(documents[0]!.value.metadata).toMatchObject({ args: ['x', 'y'], text: 'one two' })
+    expect(locate(0, ['metadata', 'args', 1])).toMatchObject({ startLine: 6, startColumn: 1 })
+    expect(locate(0, ['metadata', 'last'])).toMatchObject({ startLine: 9, startColumn: 3 })
+  })
+
+  it.each([
+    ['  a: "\\/"', 'found unknown escape character'],
+    ['  a: [b?c]', "did not find expected ',' or ']'"],
+    ['--- a', 'invalid Yaml document separator: a'],
+  ])('refuses %j, which only kubectl does', (line, problem) => {
+    expect(parseManifest(`${pod('a')}---\n${pod('b')}${line}\n`).errors).toMatchObject([
+      { message: `kubectl can't read this: ${problem}.`, range: { startLine: 10 } },
+    ])
+  })
+
   it('applies the value limit across all documents', () => {
     const limits = { ...defaultLimits, valuesMax: 40 }
     const { errors } = parseManifest(`${pod('a')}---\n${pod('b')}---\n${billionLaughs(1)}`, limits)

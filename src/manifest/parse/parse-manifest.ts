@@ -2,20 +2,25 @@ import {
   type Document,
   isAlias,
   isCollection,
-  isNode,
   isPair,
   isScalar,
   isSeq,
-  LineCounter,
+  type LineCounter,
   type Node,
-  parseAllDocuments,
   visit,
 } from 'yaml'
-import { resolveApostrophes } from '../../std/yaml-escapes'
-import { kubernetesScalars } from '../../std/yaml-scalars'
+import { type StreamDocument, streamDocuments } from '../../api/machinery/documents'
+import { isPlainObject } from '../../std/plain-object'
 import { looksTooDeep } from './depth'
 import { findKeyError, findRepeatedKeys } from './key-error'
-import { explainSyntaxError, NOT_AN_OBJECT, oddSpaceError } from './syntax-error'
+import {
+  explainRefusal,
+  explainSyntaxError,
+  isAccepted,
+  NOT_AN_OBJECT,
+  oddSpaceError,
+} from './syntax-error'
+import { lineCounterOf, yamlDocuments } from './syntax-trees'
 
 /** The size limits for a manifest. Input that exceeds one is rejected with an error message. */
 export interface ManifestLimits {
@@ -68,8 +73,6 @@ export interface RepeatedKey {
 
 /** A parsed manifest that can map field paths to positions in its text. */
 export interface Manifest extends ParsedManifest {
-  /** The syntax tree of every YAML document, also of the empty ones and those with errors. */
-  readonly trees: readonly Document.Parsed[]
   repeatedKeys(document: number): readonly RepeatedKey[]
   /** The range of a field, or of the longest prefix of its path that exists. */
   locate(document: number, path: readonly (string | number)[]): TextRange | undefined
@@ -78,15 +81,11 @@ export interface Manifest extends ParsedManifest {
 const rejectedManifest = (message: string): Manifest => ({
   documents: [],
   errors: [{ message }],
-  trees: [],
   repeatedKeys: () => [],
   locate: () => undefined,
 })
 
-/**
- * Parses multi-document YAML as kubectl does, with YAML 1.1 scalars, within size limits. Never
- * throws.
- */
+/** Parses a manifest with kubectl's parser, within size limits. Never throws. */
 export function parseManifest(text: string, limits: ManifestLimits = defaultLimits): Manifest {
   if (text.length > limits.textLengthMax) {
     return rejectedManifest(
@@ -100,7 +99,7 @@ export function parseManifest(text: string, limits: ManifestLimits = defaultLimi
       `The manifest is nested too deeply. The limit is ${limits.depthMax} levels.`,
     )
   }
-  return parseDocuments(text, limits)
+  return parseDocuments(text.replace(/^\uFEFF/, ''), limits)
 }
 
 function megabytes(length: number): string {
@@ -111,143 +110,125 @@ function tooMany(count: number, limits: ManifestLimits): string {
   return `The manifest has ${count} documents. You can apply at most ${limits.documentsMax} at once, so split it.`
 }
 
-/**
- * Parses every YAML document of a text, in the dialect that kubectl reads. Syntax errors are in
- * each document's `errors`.
- */
-export function yamlDocuments(text: string, lines?: LineCounter): readonly Document.Parsed[] {
-  const parsed = parseAllDocuments(resolveApostrophes(text), {
-    version: '1.1',
-    lineCounter: lines,
-    prettyErrors: false,
-    uniqueKeys: false,
-    logLevel: 'silent',
-    customTags: kubernetesScalars,
-  })
-  return Array.isArray(parsed) ? (parsed as Document.Parsed[]) : []
+/** A document's syntax tree. Its offsets count from the start of the document. */
+interface Positions {
+  readonly tree: Document.Parsed | undefined
+  rangeOf(node: Node): TextRange
 }
 
 function parseDocuments(text: string, limits: ManifestLimits): Manifest {
-  const lines = new LineCounter()
-  const docs = yamlDocuments(text, lines)
+  const lines = lineCounterOf(text)
+  const parts = [...streamDocuments(text)]
+  /** By the document's index. A tree takes longer than the values, so it is built on first use. */
+  const positionsCache: Positions[] = []
+  const positionsOf = (index: number): Positions => {
+    const { start = 0, end = 0 } = parts[index] ?? {}
+    positionsCache[index] ??= {
+      tree: yamlDocuments(text.slice(start, end))[0],
+      rangeOf: ({ range }) => firstLineOf(lines, start + range![0], start + range![1]),
+    }
+    return positionsCache[index]
+  }
+  const findError = (part: StreamDocument, index: number): ManifestError | undefined => {
+    const { tree, rangeOf } = positionsOf(index)
+    // Report only a document's first error, since later ones usually follow from it.
+    const [error] = tree?.errors ?? []
+    const bad = tree && !error ? findKeyError(tree) : undefined
+    if (bad) return { message: bad.message, range: rangeOf(bad.key) }
+    if (!error && part.error === undefined) return undefined
+    const [from, to] = error?.pos.map((offset) => part.start + offset) ?? []
+    const { message, start, end } = error
+      ? explainSyntaxError({ code: error.code, message: error.message, pos: [from!, to!] }, text)
+      : explainRefusal(part, text)
+    return { message, range: rangeAt(lines, start, end) }
+  }
   const documents: ManifestDocument[] = []
   const errors: ManifestError[] = []
-  let valueBudget = limits.valuesMax
-  docs.forEach((doc, index) => {
-    // Report only a document's first error, since later ones usually follow from it.
-    const [error] = doc.errors
-    if (error) {
-      const { message, start, end } = explainSyntaxError(error, text)
-      errors.push({ message, range: rangeAt(lines, start, end) })
-    }
-    if (error || doc.contents === null) return
-    const size = expandedSize(doc, valueBudget, limits.depthMax)
-    const range = rangeOf(lines, doc.contents)
-    if (typeof size !== 'number') {
-      const at = size.key ? rangeOf(lines, size.key) : range
-      errors.push({ message: size.message, range: at })
-      return
-    }
-    valueBudget -= size
-    const value: unknown = doc.toJS({ maxAliasCount: -1 })
-    if (value === null) return
-    const [start = 0, end = 0] = doc.contents.range ?? []
-    if (typeof value !== 'object' || Array.isArray(value)) {
+  const budget = { values: limits.valuesMax }
+  for (const [index, part] of parts.entries()) {
+    const { value } = part
+    if (value === null && part.error === undefined) continue
+    const { start, end } = contentOf(part, text)
+    const range = firstLineOf(lines, start, end)
+    const error = isAccepted(part) ? undefined : findError(part, index)
+    const excess = findExcess(value, budget, limits.depthMax)
+    if (error) errors.push(error)
+    else if (excess) errors.push({ message: EXCESS[excess](limits), range })
+    else if (isPlainObject(value)) {
+      const span = { first: range.startLine, last: lines.linePos(end - 1).line }
+      documents.push({ index, value, range, lines: span })
+    } else {
       errors.push({ message: oddSpaceError(text, start, end - 1)?.message ?? NOT_AN_OBJECT, range })
-      return
     }
-    const span = {
-      first: lines.linePos(start).line,
-      last: lines.linePos(Math.max(start, end - 1)).line,
-    }
-    documents.push({ index, value: value as ManifestDocument['value'], range, lines: span })
-  })
+    if (excess === 'values') break
+  }
   if (documents.length > limits.documentsMax)
     return rejectedManifest(tooMany(documents.length, limits))
   return {
     documents,
     errors,
-    trees: docs,
-    repeatedKeys: (document) => repeatedKeysIn(docs[document]?.contents ?? null, lines),
-    locate: (document, path) => locate(docs[document], path, lines),
+    repeatedKeys: (document) => repeatedKeysIn(positionsOf(document)),
+    locate: (document, path) => {
+      const { tree, rangeOf } = positionsOf(document)
+      if (!tree?.contents) return undefined
+      return rangeOf(descend(tree, tree.contents, path) ?? tree.contents)
+    },
   }
 }
 
-function repeatedKeysIn(root: Node | null, lines: LineCounter): readonly RepeatedKey[] {
+/** The offsets of a document without the comments and blank lines around it. */
+function contentOf({ start, end }: StreamDocument, text: string): { start: number; end: number } {
+  const lines = text.slice(start, end).split('\n')
+  const isContent = (line: string) => !/^(---|[ \t\r]*(#|$))/.test(line)
+  // In a block scalar, a line with `#` is text, and so is a blank line after `|+`.
+  const hasBlock = (header: RegExp) => lines.some((line) => header.test(line))
+  const blockText = hasBlock(/[|>]\d?\+/)
+    ? /^( |\r?$)/
+    : hasBlock(/[|>][-\d]*\s*(#|$)/)
+      ? /^ +#/
+      : undefined
+  const first = Math.max(0, lines.findIndex(isContent))
+  const last = lines.findLastIndex((line) => isContent(line) || blockText?.test(line))
+  const above = lines.slice(0, first).reduce((sum, { length }) => sum + length + 1, 0)
+  return {
+    start: start + above + lines[first]!.search(/[^ ]|$/),
+    end: Math.min(end, start + lines.slice(0, last + 1).join('\n').length + 1),
+  }
+}
+
+function repeatedKeysIn({ tree, rangeOf }: Positions): readonly RepeatedKey[] {
+  const root = tree?.contents ?? null
   const found: RepeatedKey[] = []
   visit(root, {
     Map(_, map) {
       for (const key of findRepeatedKeys(map.items)) {
-        found.push({ key: String(key.value), isTopLevel: map === root, range: rangeOf(lines, key) })
+        found.push({ key: String(key.value), isTopLevel: map === root, range: rangeOf(key) })
       }
     },
   })
   return found
 }
 
-const ALIASES_MAX = 1000
+const EXCESS = {
+  values: () => 'The text has too many values for one tab. Move the rest to another tab.',
+  depth: ({ depthMax }: ManifestLimits) =>
+    `The document is nested too deeply. The limit is ${depthMax} levels.`,
+}
 
-/**
- * Counts a document's values with every alias expanded, or returns why it is rejected. Each anchor
- * is measured once, so a billion laughs attack is cheap to reject.
- */
-function expandedSize(
-  doc: Document.Parsed,
-  valueBudget: number,
+/** Takes a value's keys and values from the budget. Undefined if it is within both limits. */
+function findExcess(
+  value: unknown,
+  budget: { values: number },
   depthMax: number,
-): number | Rejection {
-  const anchors = new Map<string, Measurement>()
-  let aliases = 0
-  let rejection: Rejection | undefined
-  const measure = (node: unknown): Measurement => {
-    if (isAlias(node)) {
-      aliases += 1
-      const target = anchors.get(node.source)
-      if (!target)
-        rejection ??= { message: `unknown anchor '${node.source}' referenced`, key: node }
-      return target ?? { size: 1, depth: 1 }
-    }
-    if (isPair(node)) {
-      const key = measure(node.key)
-      const value = measure(node.value)
-      return { size: key.size + value.size, depth: Math.max(key.depth, value.depth) }
-    }
-    let size = 1
-    let depth = 1
-    if (isCollection(node)) {
-      rejection ??= findKeyError(node.items)
-      for (const item of node.items) {
-        const part = measure(item)
-        size += part.size
-        depth = Math.max(depth, part.depth + 1)
-      }
-    }
-    const result = { size, depth }
-    if (isNode(node) && !isAlias(node) && node.anchor) anchors.set(node.anchor, result)
-    return result
+): keyof typeof EXCESS | undefined {
+  budget.values -= isPlainObject(value) ? 1 + Object.keys(value).length : 1
+  if (budget.values < 0) return 'values'
+  if (depthMax === 0) return 'depth'
+  for (const child of typeof value === 'object' && value ? Object.values(value) : []) {
+    const excess = findExcess(child, budget, depthMax - 1)
+    if (excess) return excess
   }
-  const { size, depth } = measure(doc.contents)
-  if (rejection) return rejection
-  if (aliases > ALIASES_MAX)
-    return { message: `The document has more than ${ALIASES_MAX} aliases.` }
-  if (depth > depthMax) {
-    return { message: `The document is nested too deeply. The limit is ${depthMax} levels.` }
-  }
-  const large =
-    aliases > 0
-      ? 'The document is too large once its aliases are expanded.'
-      : 'The text has too many values for one tab. Move the rest to another tab.'
-  return size > valueBudget ? { message: large } : size
-}
-
-interface Measurement {
-  readonly size: number
-  readonly depth: number
-}
-
-interface Rejection {
-  readonly message: string
-  readonly key?: Node
+  return undefined
 }
 
 function rangeAt(lines: LineCounter, start: number, end: number): TextRange {
@@ -261,22 +242,11 @@ function rangeAt(lines: LineCounter, start: number, end: number): TextRange {
   }
 }
 
-function rangeOf(lines: LineCounter, node: Node | null): TextRange {
-  const [start = 0, end = 1] = node?.range ?? []
+function firstLineOf(lines: LineCounter, start: number, end: number): TextRange {
   const range = rangeAt(lines, start, end)
   if (range.endLine === range.startLine) return range
   const nextLine = lines.lineStarts[range.startLine]
   return nextLine === undefined ? range : rangeAt(lines, start, nextLine - 1)
-}
-
-function locate(
-  doc: Document.Parsed | undefined,
-  path: readonly (string | number)[],
-  lines: LineCounter,
-): TextRange | undefined {
-  if (!doc?.contents) return undefined
-  const found = descend(doc, doc.contents, path) ?? doc.contents
-  return rangeOf(lines, found)
 }
 
 /**

@@ -76,10 +76,10 @@ function isManifest(text: string): boolean {
 }
 
 /** Straightens curly quotes around a whole value. Quotes inside a value are left alone. */
-function straightenQuotes(text: string): string {
+export function straightenQuotes(text: string): string {
   return text
-    .replace(/(^|[:\-[{,]\s*)[“”„]([^“”„\n]*)[“”](?=\s*($|[\]},:#]))/gm, '$1"$2"')
-    .replace(/(^|[:\-[{,]\s*)[‘’‚]([^‘’‚\n]*)[‘’](?=\s*($|[\]},:#]))/gm, "$1'$2'")
+    .replace(/(^|[:\-[{,]\s*)[“”„]([^“”„"\n]*)[“”](?=\s*($|[\]},:#]))/gm, '$1"$2"')
+    .replace(/(^|[:\-[{,]\s*)[‘’‚]([^‘’‚'\n]*)[‘’](?=\s*($|[\]},:#]))/gm, "$1'$2'")
 }
 
 /** Reads a tab as the number of columns with which the lines fit together best. */

@@ -1,4 +1,6 @@
 import type { YAMLParseError } from 'yaml'
+import type { StreamDocument } from '../../api/machinery/documents'
+import { listItems } from '../../api/machinery/list-items'
 import { findOddSpaces, oddSpaceAdvice } from '../../std/odd-spaces'
 
 /** A YAML syntax error, with a message for the user and its offsets in the text. */
@@ -30,8 +32,40 @@ const LINE_PATTERNS: readonly (readonly [pattern: RegExp, message: string])[] = 
   ],
 ]
 
+/**
+ * Whether kubectl reads objects from a document. It ignores the rest of a document from a line that
+ * is indented less than the first one, so such a slip shows only as a missing `apiVersion` or `kind`.
+ */
+export function isAccepted({ value }: Pick<StreamDocument, 'value'>): boolean {
+  const { apiVersion, kind } = Object(value)
+  return Boolean(apiVersion && kind) || listItems(value) !== undefined
+}
+
+/** Locates kubectl's own error, for a document in which the `yaml` package finds none. */
+export function explainRefusal(document: StreamDocument, text: string): YamlSyntaxError {
+  const { start, end, error = '' } = document
+  const [, number = 1, problem = ''] = /^(?:.*?JSON: )?(?:yaml: )?(?:line (\d+): )?(.*)/.exec(
+    error,
+  )!
+  const lines = [
+    ...text
+      .slice(start, end)
+      .trimEnd()
+      .matchAll(/(?<![^\n]).*/g),
+  ]
+  // go-yaml's parser counts lines from 0, and its scanner from 1.
+  const first = /^did not find expected (key|node|['<])/.test(problem) ? 0 : 1
+  const isSeparator = problem.includes('document separator')
+  const line = (isSeparator ? undefined : lines[Number(number) - first]) ?? lines.at(-1)
+  const from = start + (line?.index ?? 0)
+  const message = problem.includes('excessive aliasing')
+    ? 'The document is too large once its aliases are expanded.'
+    : `kubectl can't read this: ${problem}.`
+  return { message, start: from, end: from + (line?.[0].length ?? 0) }
+}
+
 export function explainSyntaxError(
-  { code, message, pos }: YAMLParseError,
+  { code, message, pos }: Pick<YAMLParseError, 'code' | 'message' | 'pos'>,
   text: string,
 ): YamlSyntaxError {
   const [start, end] = pos

@@ -9,6 +9,11 @@ export interface Wording {
   readonly label: string
 }
 
+export const STRAIGHT_QUOTES: Wording = {
+  sentence: 'YAML reads curly quotes as part of the text. Use straight ones.',
+  label: 'Straighten quotes',
+}
+
 const LIST_ITEMS: { readonly [list: string]: string } = {
   containers: 'the container',
   initContainers: 'the init container',
@@ -64,6 +69,7 @@ export function describeRepair({ edit, result }: Trial, isCertain: boolean): Wor
     quotes: ["YAML doesn't read this value as text. Put it in quotes.", 'Add quotes'],
     unquote: ["This value can't be text. Remove its quotes.", 'Remove quotes'],
     closingQuote: ["This value's quote isn't closed.", 'Close quote'],
+    curlyQuotes: [STRAIGHT_QUOTES.sentence, STRAIGHT_QUOTES.label],
     separator: ['Another object begins here. Separate it with `---`.', 'Add ---'],
     dashes: ["This dash is typographic, and YAML doesn't know it. Use `-`.", 'Replace dashes'],
     spaces: ['This line has a special space, as web pages use. Use normal ones.', 'Replace spaces'],

@@ -8,6 +8,7 @@ import {
   outlineOf,
   TAB_WIDTHS,
 } from '../parse/outline'
+import { straightenQuotes } from '../parse/pasted'
 import type { Fault } from './inspect'
 
 /** `key` is undefined unless the change is to a key inside braces. */
@@ -45,6 +46,7 @@ const LINE_EDITS = {
   dash: (line: string) => line.replace(/^( *) {2}(?!- )(?=\S)/, '$1- '),
   noDash: (line: string) => line.replace(/^( *)- /, '$1  '),
   closingQuote: (line: string) => line.replace(/(?<=(?::|^ *-) +)(["'])(?:(?!\1).)+$/, '$&$1'),
+  curlyQuotes: straightenQuotes,
   separator: (line: string) =>
     line.replace(/^(?=(apiVersion|kind):)/, '---\n').replace(/^[-–—_=]+ *$/, '---'),
 }
@@ -146,7 +148,7 @@ function quote(line: string, start: RegExp): string {
   const [value = '', comment = ''] = line.slice(head?.length).split(/(?= #)(.*)/)
   const text = value.trim()
   const needsQuotes = /^[*@`%!]|^\[.*\]|^\{.*\}|^[^"'[{].*:( |$)/.test(text)
-  if (!head || !needsQuotes || text.includes('{{')) return line
+  if (!head || !needsQuotes || /\{\{|^[“„‘‚]/.test(text)) return line
   const quoted = /["\\]/.test(text) ? `'${text.replaceAll("'", "''")}'` : `"${text}"`
   return head + quoted + comment
 }

@@ -1,14 +1,6 @@
 // Checks the text of a document against YAML and against Kubernetes' schema.
-import {
-  isAlias,
-  isMap,
-  isNode,
-  isScalar,
-  isSeq,
-  LineCounter,
-  type Scalar,
-  type YAMLMap,
-} from 'yaml'
+import { isAlias, isMap, isNode, isScalar, isSeq, type Scalar, type YAMLMap } from 'yaml'
+import { streamDocuments } from '../../api/machinery/documents'
 import { parseQuantity } from '../../api/machinery/quantity'
 import { closestWord } from '../../std/closest-word'
 import { fieldOf } from '../../std/plain-object'
@@ -19,7 +11,8 @@ import {
   type SchemaData,
   type SchemaNode,
 } from '../parse/kubernetes-schema'
-import { yamlDocuments } from '../parse/parse-manifest'
+import { explainRefusal } from '../parse/syntax-error'
+import { lineCounterOf, yamlDocuments } from '../parse/syntax-trees'
 
 /** The types of faults. Each can be the cause of the later ones, and so is repaired before them. */
 export const FAULT_TYPES = [
@@ -72,13 +65,15 @@ interface Walk {
 /** What is known of a field before its value is read. */
 type FieldSlot = Pick<Field, 'path' | 'line' | 'isDeclared' | 'schema'>
 
+/** A text has a syntax fault if kubectl refuses it, or if the positions of its fields are unknown. */
 export function inspect(text: string, schema: SchemaData): Inspection {
-  const lines = new LineCounter()
-  const documents = yamlDocuments(text, lines)
+  const lines = lineCounterOf(text)
+  const documents = yamlDocuments(text)
   const lineAt = (offset: number) => Math.max(0, lines.linePos(offset).line - 1)
   const [error] = documents.flatMap(({ errors }) => errors)
-  if (error) {
-    const faults = [{ type: 'syntax', line: lineAt(error.pos[0]) } as const]
+  const offset = error?.pos[0] ?? refusedOffset(text)
+  if (offset !== undefined) {
+    const faults = [{ type: 'syntax', line: lineAt(offset) } as const]
     return { faults, fields: [], isManifest: false }
   }
   const columnAt = (offset: number) => lines.linePos(offset).col - 1
@@ -89,6 +84,14 @@ export function inspect(text: string, schema: SchemaData): Inspection {
     visit(walk, root, { path: [], line, isDeclared: true, schema: objectSchema(schema, root) })
   }
   return { faults: walk.faults, fields: walk.fields, isManifest: roots.every(hasType) }
+}
+
+/** Undefined unless kubectl finds a syntax error. An error without a line shows as another fault. */
+function refusedOffset(text: string): number | undefined {
+  const refused = [...streamDocuments(text)].find(({ error }) =>
+    /line \d|separator/.test(error ?? ''),
+  )
+  return refused && explainRefusal(refused, text).start
 }
 
 const hasType = (node: unknown): node is YAMLMap =>

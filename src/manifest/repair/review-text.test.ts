@@ -80,6 +80,16 @@ describe('a repair', () => {
     expect(repaired(text)).toBe(deployment)
   })
 
+  it('straightens the curly quotes that break a line', () => {
+    const right = deployment.replace('*.test', 'a: b')
+    expect(repaired(right.replace('"a: b"', '“a: b”'))).toBe(right)
+  })
+
+  it('passes a wrapped list that only kubectl accepts', () => {
+    const right = deployment.replace('sleep, ', 'sleep,\n')
+    expect(repaired(right.replace('image: ', 'image:'))).toBe(right)
+  })
+
   it('separates two objects, and quotes a schedule', () => {
     expect(repaired(deployment + service)).toBe(`${deployment}---\n${service}`)
     const job = 'apiVersion: example.com/v1\nkind: Backup\nspec:\n  schedule: */1 * * * * # often\n'
@@ -169,12 +179,23 @@ describe('a suggested value', () => {
     [pod('  restartPolicy: never'), pod('  restartPolicy: Never')],
     [secret('data:\n  word: password'), secret('stringData:\n  word: password')],
     [secret('data:\n  a: YQ==\n  b: tiger'), secret('data:\n  a: YQ==\n  b: dGlnZXI=')],
+    [secret('data:\n  a: cGFzc3dvcmQ'), secret('data:\n  a: cGFzc3dvcmQ=')],
+    [secret('data:\n  a: "YQ="\n  b: tiger'), secret('data:\n  a: "YQ=="\n  b: tiger')],
+    [secret('data:\n  a: Xk9pT2mZr4VbN7sLw1HcYQ'), secret('data:\n  a: Xk9pT2mZr4VbN7sLw1HcYQ==')],
+    [secret('data:\n  a: “YQ==”'), secret('data:\n  a: "YQ=="')],
+    [pod('    args: [“a, b”, ‘c’]'), pod(`    args: ["a, b", 'c']`)],
+    [
+      pod('    args: [a,\nb]\n  restartPolicy: never'),
+      pod('    args: [a,\nb]\n  restartPolicy: Never'),
+    ],
   ])('replaces what %j has', (text, right) => {
     expect(suggestionsOf(text).map((edit) => withLineEdit(text, edit))).toEqual([right])
   })
 
   it.each([
     limits('memory: 1G, cpu: 500m'),
+    pod('    args: ["“a”"]'),
+    pod('    workingDir: "a"#b'),
     limits('memory: 1181116006400m'),
     ...['0644', '420', '256', '493', '504', '511'].map(mode),
     secret('data:\n  word: cGFzc3dvcmQ='),

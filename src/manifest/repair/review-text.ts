@@ -1,7 +1,9 @@
 // Finds the slips of a manifest with their repairs, and the values that have a nearer one.
+import { streamDocuments } from '../../api/machinery/documents'
 import { looksTooDeep } from '../parse/depth'
 import type { SchemaData } from '../parse/kubernetes-schema'
 import { defaultLimits } from '../parse/parse-manifest'
+import { isAccepted } from '../parse/syntax-error'
 import type { LineEdit, ReviewedDocument } from '../protocol'
 import { describeRepair } from './describe-repair'
 import { type Budget, findRepairs, type Trial } from './find-repairs'
@@ -13,6 +15,13 @@ const TRIED_CHARACTERS_MAX = 1_000_000
 
 /** The findings of a document, with lines that count from 0 at its start. */
 type Findings = Omit<ReviewedDocument, 'lines'>
+
+const NO_FINDINGS: Findings = {
+  isBroken: false,
+  repairs: [],
+  explainsRefusal: false,
+  suggestions: [],
+}
 
 /** Returns a function that reviews a text. It reads a document again only after that has changed. */
 export function textReviewer(schema: SchemaData): (text: string) => readonly ReviewedDocument[] {
@@ -52,15 +61,17 @@ function splitDocuments(text: string): readonly { start: number; lines: string[]
   const documents = [{ start: 0, lines: [] as string[] }]
   const all = text.replace(/^\uFEFF/, '').split(/\r?\n/)
   for (const [index, line] of all.entries()) {
-    if (/^---\s*(\s#.*)?$/.test(line)) documents.push({ start: index + 1, lines: [] })
+    if (/^---\s*(#.*)?$/.test(line)) documents.push({ start: index + 1, lines: [] })
     else documents.at(-1)!.lines.push(line)
   }
   return documents.filter(({ lines }) => lines.some((line) => /^\s*[^\s#]/.test(line)))
 }
 
 function reviewDocument(lines: readonly string[], schema: SchemaData, budget: Budget): Findings {
-  const original = inspect(lines.join('\n'), schema)
+  const text = lines.join('\n')
+  const original = inspect(text, schema)
   const isUnparsed = original.faults[0]?.type === 'syntax'
+  if (isUnparsed && [...streamDocuments(text)].every(isAccepted)) return NO_FINDINGS
   const trials = findRepairs({ lines, original, schema, budget })
   const toEdit = (trial: Trial): LineEdit => {
     const { edit, result } = trial

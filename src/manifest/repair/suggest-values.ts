@@ -4,13 +4,17 @@ import { parseQuantity } from '../../api/machinery/quantity'
 import { encodeBase64 } from '../../std/base64'
 import { bytesOf } from '../../std/bytes'
 import { closestWord } from '../../std/closest-word'
-import { isUnencodedText } from '../../std/unencoded-text'
+import { isUnencodedText, repairBase64 } from '../../std/unencoded-text'
+import { straightenQuotes } from '../parse/pasted'
 import type { LineEdit } from '../protocol'
-import type { Wording } from './describe-repair'
+import { STRAIGHT_QUOTES, type Wording } from './describe-repair'
 import { type Field, isQuantity } from './inspect'
 
 /** Lines count from 0. */
 export function suggestValues(fields: readonly Field[], lines: readonly string[]): LineEdit[] {
+  // Any other suggestion would take the quotes for a part of the value.
+  const quotes = curlyQuotes(fields, lines)
+  if (quotes.length > 0) return quotes
   const values = fields.flatMap((field) => {
     const wrong = field.scalar?.source ?? ''
     const found =
@@ -22,6 +26,16 @@ export function suggestValues(fields: readonly Field[], lines: readonly string[]
     return replaceValue(field, lines, { ...wording, right })
   })
   return [...values, ...unencodedSecrets(fields, lines)]
+}
+
+function curlyQuotes(fields: readonly Field[], lines: readonly string[]): LineEdit[] {
+  const quoted = fields.filter(
+    ({ scalar }) => scalar?.type === 'PLAIN' && /^[“”„‘’‚]/.test(scalar.source),
+  )
+  return [...new Set(quoted.map(({ line }) => line))].flatMap((line) => {
+    const edited = straightenQuotes(lines[line]!)
+    return edited === lines[line] ? [] : { ...STRAIGHT_QUOTES, line, lines: [edited] }
+  })
 }
 
 /** Keeps the value's quotes. Empty for a value of several lines. */
@@ -75,6 +89,12 @@ function unencodedSecrets(fields: readonly Field[], lines: readonly string[]): L
   const values = fields.filter(
     ({ path, schema }) => path.length === 2 && path[0] === 'data' && schema?.format === 'byte',
   )
+  const damaged = values.flatMap((field) => {
+    const right = repairBase64(field.scalar?.source ?? '')
+    const sentence = `\`${field.path[1]}\` looks like base64 that was damaged in copying. Its spaces or its final \`=\` are wrong.`
+    return right ? replaceValue(field, lines, { right, sentence, label: 'Repair base64' }) : []
+  })
+  if (damaged.length > 0) return damaged
   const plain = values.filter(({ scalar }) => scalar?.source && isUnencodedText(scalar.source))
   const keyLine = (key: string) => fields.find(({ path }) => path.join() === key)?.line
   if (plain.length === 0) return []

@@ -76,6 +76,17 @@ describe('formatManifest', () => {
     },
   )
 
+  it('formats what only kubectl accepts, or says which line to reformat', () => {
+    const head = 'apiVersion: v1\nkind: A\n'
+    expect(formatManifest(`${head}a: [x,\n"y\nz"]\n`)).toEqual({
+      ok: true,
+      text: `${head}a:\n  - x\n  - "y z"\n`,
+    })
+    expect(formatManifest(`${head}a: "b"#c\n`)).toMatchObject({
+      errors: [{ message: expect.stringMatching(/line 3.*Put a space before the #/) }],
+    })
+  })
+
   it('rejects invalid YAML', () => {
     const result = formatManifest('a: 1\nb: c: d\n')
     expect(result.ok ? [] : result.errors.map(({ range }) => range?.startLine)).toEqual([2])

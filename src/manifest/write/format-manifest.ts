@@ -1,5 +1,7 @@
 import { isCollection, Lexer, visit } from 'yaml'
-import { type ManifestError, parseManifest, yamlDocuments } from '../parse/parse-manifest'
+import { type ManifestError, parseManifest } from '../parse/parse-manifest'
+import { yamlDocuments } from '../parse/syntax-trees'
+import { reformatAdvice } from './reformat-advice'
 
 export type FormatResult =
   | { readonly ok: true; readonly text: string }
@@ -10,10 +12,12 @@ export type FormatResult =
  * and its comments in place. Formatting is idempotent. Fails if the YAML is invalid or its meaning
  * would change.
  */
-export function formatManifest(text: string): FormatResult {
+export function formatManifest(original: string): FormatResult {
+  const text = original.replace(/^\uFEFF/, '')
   const parsed = parseManifest(text)
   if (parsed.errors.length > 0) return { ok: false, errors: parsed.errors }
   const documents = yamlDocuments(text)
+  if (documents.some(({ errors }) => errors.length > 0)) return refuse(text)
   if (documents.length === 0)
     return { ok: true, text: text.trim() === '' ? '' : `${text.trim()}\n` }
   const parts = documents.map((document) => {
@@ -38,8 +42,14 @@ export function formatManifest(text: string): FormatResult {
   const same =
     valuesAsJson(formatted) === JSON.stringify(parsed.documents.map(({ value }) => value)) &&
     countComments(formatted) === countComments(text)
-  const message = "Formatting would change the meaning of this text, so it wasn't formatted."
-  return same ? { ok: true, text: formatted } : { ok: false, errors: [{ message }] }
+  return same ? { ok: true, text: formatted } : refuse(text)
+}
+
+function refuse(text: string): FormatResult {
+  const message =
+    reformatAdvice(text)?.advice ??
+    "Formatting would change the meaning of this text, so it wasn't formatted."
+  return { ok: false, errors: [{ message }] }
 }
 
 function valuesAsJson(text: string): string {

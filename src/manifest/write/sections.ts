@@ -2,6 +2,7 @@
 import { type Document, isScalar } from 'yaml'
 import { jsonEqual } from '../../std/json-equal'
 import { parseManifest } from '../parse/parse-manifest'
+import { lineCounterOf, yamlDocuments } from '../parse/syntax-trees'
 import { endOf, lineStart, nextLine, type Splice, startOfRun } from './splice'
 
 /** Whole lines of a file, with at most one document. */
@@ -13,6 +14,8 @@ export interface Section {
   readonly tree?: Document.Parsed | undefined
   /** Undefined if the document is empty or has an error. */
   readonly value?: unknown
+  /** The document's index in the parsed manifest. Undefined without a value, and after an edit. */
+  readonly index?: number | undefined
   /** For each line, whether it is new or changed. */
   readonly written: readonly boolean[]
 }
@@ -22,12 +25,18 @@ const HEADING = /^(\s*$|#(?! {2})|%)/
 
 /**
  * Returns what stands above the first document's `---`, and a section for each YAML document.
- * Undefined if the text exceeds a manifest's limits.
+ * Undefined if the text exceeds a manifest's limits, or has an object that only kubectl can read.
  */
 export function sectionsOf(text: string): { header: Section; documents: Section[] } | undefined {
-  const { trees, documents, errors } = parseManifest(text)
-  if (trees.length === 0 && errors.length > 0) return undefined
-  const values = new Map(documents.map(({ index, value }) => [index, value]))
+  const { documents, errors } = parseManifest(text)
+  if (errors.some(({ range }) => !range)) return undefined
+  const trees = yamlDocuments(text)
+  const lines = lineCounterOf(text)
+  const byLine = new Map(documents.map((document) => [document.lines.first, document]))
+  const parsed = trees.map(({ contents, errors }) =>
+    contents && !errors[0] ? byLine.get(lines.linePos(contents.range[0]).line) : undefined,
+  )
+  if (parsed.filter(Boolean).length < documents.length) return undefined
   const starts = trees.map((tree, index) => {
     const [start] = tree.range
     const previous = trees[index - 1]
@@ -43,7 +52,8 @@ export function sectionsOf(text: string): { header: Section; documents: Section[
     documents: trees.map((tree, index) => ({
       ...cut(starts[index], starts[index + 1]),
       tree,
-      value: values.get(index),
+      value: parsed[index]?.value,
+      index: parsed[index]?.index,
     })),
   }
 }
@@ -68,8 +78,9 @@ export function verified(
   value: unknown,
   written: readonly boolean[] = linesOf(source).map(() => true),
 ): Section | undefined {
-  const { trees, documents } = parseManifest(source)
-  if (trees.length !== 1 || !jsonEqual(documents[0]?.value, value)) return undefined
+  const trees = yamlDocuments(source)
+  if (trees.length !== 1 || trees[0]!.errors.length > 0) return undefined
+  if (!jsonEqual(parseManifest(source).documents[0]?.value, value)) return undefined
   return { source, start: 0, end: source.length, tree: trees[0], value, written }
 }
 

@@ -48,18 +48,11 @@ export function startOf(node: unknown): number {
   return (isNode(node) && node.range?.[0]) || 0
 }
 
-const DOUBLE_QUOTED = /"(?:[^"\\]|\\.)*"/sy
-
 /** Returns the end of a node's last value, before any comment or line break that follows. */
 export function endOf(text: string, node: unknown): number {
   if (isPair(node)) return endOf(text, node.value ?? node.key)
   if (isCollection(node) && !node.flow) return endOf(text, node.items.at(-1))
   const [start = 0, end = 0] = (isNode(node) && node.range) || []
-  if (isScalar(node) && node.type === 'QUOTE_DOUBLE') {
-    // The parser's range is too short if `resolveApostrophes` has removed backslashes.
-    DOUBLE_QUOTED.lastIndex = start
-    if (DOUBLE_QUOTED.test(text)) return DOUBLE_QUOTED.lastIndex
-  }
   return start + text.slice(start, end).replace(/\r?\n$/, '').length
 }
 

@@ -8,6 +8,7 @@ import { examples } from '../../lessons/examples/catalog'
 import { childAt } from '../../std/plain-object'
 import type { FieldEdit, FieldPath, Place } from '../additions/addition'
 import { type Manifest, parseManifest } from '../parse/parse-manifest'
+import { yamlDocuments } from '../parse/syntax-trees'
 import type { WriteRequest, Written } from '../protocol'
 import { writePlan } from './write-plan'
 
@@ -120,7 +121,7 @@ function edited(objects: readonly unknown[], { fields }: WriteRequest['plan']): 
 /** Whether an edit may have to change a line of the old text. */
 function concerns(text: string, manifest: Manifest, field: FieldEdit & Place) {
   const { index } = manifest.documents[field.object]!
-  const tree = manifest.trees[index]!
+  const tree = yamlDocuments(text).filter(({ contents }) => isCollection(contents))[field.object]!
   const exists = tree.hasIn(field.path)
   const path = exists ? field.path : field.path.slice(0, -1)
   const node = tree.getIn(path, true)
@@ -179,7 +180,7 @@ it.each(Object.entries(variants))('writes only what a plan says into %s', (_, va
       path: [],
     }))
     const request = { text, locations, plan, places: placesIn(all) }
-    const written = writePlan(request)!
+    const written = writePlan(request) as Written
     expect(written).toBeDefined()
 
     const gap = (plan.after ?? objects.length - 1) + 1

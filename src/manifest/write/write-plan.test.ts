@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '../../api/object'
 import type { FieldPath } from '../additions/addition'
 import { parseManifest } from '../parse/parse-manifest'
-import type { WriteRequest } from '../protocol'
+import type { WriteRequest, Written } from '../protocol'
 import { writePlan } from './write-plan'
 
 type Plan = Partial<WriteRequest['plan']>
@@ -12,7 +12,9 @@ function write(text: string, plan: Plan, places: WriteRequest['places'] = []) {
     document: index,
     path: [],
   }))
-  return writePlan({ text, locations, plan: { fields: [], objects: [], ...plan }, places })
+  return writePlan({ text, locations, plan: { fields: [], objects: [], ...plan }, places }) as
+    | Written
+    | undefined
 }
 
 /** Each text marks what is added with «», and what is removed with ‹›. */
@@ -133,7 +135,9 @@ describe('a field', () => {
     const text = 'a: "\\x"\n---\nitems:\n- {}\n- metadata:\n    name: b\n'
     const locations = [{ document: 1, path: ['items', 1] }]
     const plan = { fields: [{ object: 0, path: ['metadata', 'c'], value: 1 }], objects: [] }
-    expect(writePlan({ text, locations, plan, places: [] })?.text).toBe(`${text}    c: 1\n`)
+    expect(writePlan({ text, locations, plan, places: [] })).toMatchObject({
+      text: `${text}    c: 1\n`,
+    })
   })
 
   it.each<[string, string, unknown]>([

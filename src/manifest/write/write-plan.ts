@@ -1,11 +1,12 @@
 // Writes a plan into a manifest's text. The YAML library's own writer would reformat the rest.
 import { isScalar } from 'yaml'
 import type { FieldPath } from '../additions/addition'
-import type { WriteRequest, Written } from '../protocol'
+import type { WriteRequest, WriteResult, Written } from '../protocol'
 import { editSection } from './edit-section'
 import { entriesAlong, entryStart, nodeOf } from './entries'
 import { lineBreakOf, styleOf } from './file-style'
 import { documentText } from './new-text'
+import { reformatAdvice } from './reformat-advice'
 import {
   hasSeparator,
   isVacant,
@@ -17,16 +18,22 @@ import {
 } from './sections'
 import { endOf, isBlockScalar, nextLine, startOf, textBefore } from './splice'
 
-/**
- * Undefined if an edit would change another value too, as behind an anchor, an alias or a merge
- * key.
- */
-export function writePlan(request: WriteRequest): Written | undefined {
-  const { locations, plan } = request
+export function writePlan(request: WriteRequest): WriteResult {
+  return write(request) ?? reformatAdvice(request.text)
+}
+
+function write(request: WriteRequest): Written | undefined {
+  const { plan } = request
   const { bom, text, missingBreak } = wholeLines(request.text)
   const file = sectionsOf(text)
   if (!file) return undefined
   const { header, documents } = file
+  // kubectl and the `yaml` package count empty documents differently.
+  const positions = new Map(documents.map(({ index }, position) => [index, position]))
+  const locations = request.locations.map(({ document, path }) => ({
+    document: positions.get(document) ?? -1,
+    path,
+  }))
   const roots = documents.map(({ tree }) => tree?.contents)
   const styleAt = (document: number) => styleOf(text, [roots[document], ...roots])
   for (const { object, path, value } of plan.fields) {

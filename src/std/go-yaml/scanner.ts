@@ -9,6 +9,8 @@ export type TokenType = Indicator | Structure | 'plain' | 'string'
 interface Token extends Readonly<Pick<Cursor, 'offset' | 'line' | 'column'>> {
   type: TokenType
   text: string
+  /** The offset after the token. An unquoted scalar includes the white space that follows it. */
+  end: number
   /** Set while a colon could still make this token a key. At a mapping's column, it must. */
   key?: 'possible' | 'required' | undefined
 }
@@ -68,7 +70,15 @@ export class Scanner {
     } while (cursor.take(/\n/y))
     if (cursor.character === '' && cursor.column > 0) cursor.line++
     const { offset, line, column, character } = cursor
-    const token: Token = { type: 'end', text: '', offset, line, column, key: undefined }
+    const token: Token = {
+      type: 'end',
+      text: '',
+      offset,
+      end: offset,
+      line,
+      column,
+      key: undefined,
+    }
     const marker = cursor.take(DOCUMENT_MARKER) || cursor.take(/(?<![^\n])%(?:YAML|TAG) .*/y)
     const isBoundary = marker !== '' || character === ''
     while (!this.#isFlow && this.#indent > (isBoundary ? -1 : column)) {
@@ -84,6 +94,7 @@ export class Scanner {
       token.type = character as Indicator
       this.#scanIndicator(token)
     } else this.#scanContent(token)
+    token.end = cursor.offset
   }
 
   #scanIndicator(token: Token): void {
@@ -147,7 +158,12 @@ export class Scanner {
   }
 
   #insertBefore(token: Token, type: TokenType): void {
-    this.#queue.splice(this.#queue.lastIndexOf(token), 0, { ...token, type, key: undefined })
+    this.#queue.splice(this.#queue.lastIndexOf(token), 0, {
+      ...token,
+      type,
+      end: token.offset,
+      key: undefined,
+    })
   }
 
   #offerKey(token: Token): void {

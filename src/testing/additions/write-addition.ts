@@ -73,6 +73,7 @@ export async function writeAddition(before: string, plan: Plan, suffix: string):
   )
   const places = [...blanks, ...plan.notes]
   const written = writePlan({ text: before, locations, plan, places }) ?? fail('nothing is written')
+  if ('advice' in written) fail(written.advice)
   ok(!written.places.includes(undefined), 'a note has no line')
   checkMeaning(before, written.text, plan)
   checkOldLines(before, written, plan)

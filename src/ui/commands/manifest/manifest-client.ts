@@ -10,7 +10,7 @@ import type {
   ManifestResults,
   ReviewedDocument,
   WriteRequest,
-  Written,
+  WriteResult,
 } from '../../../manifest/protocol'
 import type { FormatResult } from '../../../manifest/write/format-manifest'
 import { startWorker } from '../../../site/workers'
@@ -69,8 +69,8 @@ export class ManifestClient {
     return (await this.#send<'review'>({ type: 'review', text, schema })) ?? []
   }
 
-  /** Writes a plan into a text. Undefined if an edit would change another value too. */
-  write(request: WriteRequest): Promise<Written | undefined> {
+  /** Writes a plan into a text. */
+  write(request: WriteRequest): Promise<WriteResult> {
     return this.#send<'write'>({ type: 'write', request })
   }
 

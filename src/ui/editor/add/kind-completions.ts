@@ -66,7 +66,8 @@ export async function completeKind(
 async function snippetOf({ page }: Session, { objects, blanks }: Skeleton): Promise<string> {
   const places = blanks.flatMap((blank) => blank.places)
   const request = { text: '', locations: [], plan: { fields: [], objects }, places }
-  const written = await enqueue(page, () => queueOf(page).client.write(request))
+  const result = await enqueue(page, () => queueOf(page).client.write(request))
+  const written = result && 'text' in result ? result : undefined
   const lines = written?.text.split('\n') ?? []
   const stops = blanks.flatMap((blank, index) => blank.places.map(() => index + 1))
   // From the right, so that the columns of a line's other values stay valid.

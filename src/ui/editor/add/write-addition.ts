@@ -66,8 +66,8 @@ export function writeAddition(
   const { places, writing } = startWriting(session, file, plan)
   return enqueue(page, async () => {
     const written = await writing
-    if (!written)
-      return showLinesToCopy(session, plan, { objects: file.app.file, reason: 'shared' })
+    if (!written || 'advice' in written)
+      return showLinesToCopy(session, plan, { objects: file.app.file, reason: written ?? 'shared' })
     const change = { before: file.text, after: written.text, lines: written.lines }
     if (!(await replaceText(session, file.name, [shownText, written.text, written.lines]))) return
     const { id } = findTab(page, file.name)!

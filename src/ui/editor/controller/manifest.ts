@@ -5,7 +5,7 @@ import type { ConfigMap } from '../../../api/generated/core-v1'
 import type { ClusterRole } from '../../../api/generated/rbac-v1'
 import type { ApiResource } from '../../../client/discovery'
 import { controllerImage, scriptDigest } from '../../../lab/inspections/scripts'
-import { yamlDocuments } from '../../../manifest/parse/parse-manifest'
+import { yamlDocuments } from '../../../manifest/parse/syntax-trees'
 import { lastApplied } from '../../kinds/objects/last-applied'
 import { CONTROLLER_NAMESPACE, type ControllerNames } from './names'
 import { isSamePermission, type Permission, permissionsOf } from './permissions'
@@ -31,7 +31,7 @@ const LEASE_PERMISSIONS = ['get', 'create', 'update'].map(
 const argsOf = (one?: Deployment) => one?.spec?.template?.spec?.containers?.[0]?.args
 const checksumOf = (one?: Deployment) => one?.spec?.template?.metadata?.annotations?.[CHECKSUM]
 
-/** Undefined if `previous` lacks the controller's ConfigMap or Deployment. */
+/** Undefined if `previous` lacks the controller's ConfigMap or Deployment, or can't be rewritten. */
 export function controllerManifest(input: ManifestInput): string | undefined {
   const { names, script, served, previous, liveDeployment: live, liveRole } = input
   const documents = yamlDocuments(previous ?? template(names))
@@ -40,7 +40,7 @@ export function controllerManifest(input: ManifestInput): string | undefined {
       (one) => one.get('kind') === kind && one.getIn(['metadata', 'name']) === names.object,
     ),
   )
-  if (!configMap || !deployment) return undefined
+  if (!configMap || !deployment || documents.some(({ errors }) => errors[0])) return undefined
   // Live objects that weren't applied from this tab, such as a lesson's, keep their settings.
   const adoptsLive =
     !previous || Boolean(live && !checksumOf(live) && checksumOf(deployment.toJS()))

@@ -78,10 +78,11 @@ async function writeAnnotation(session: Session, edit: Edit): Promise<void> {
       plan: { fields: [{ object: 0, path, value }], objects: [] },
       places: [],
     }))
-  if (!manifest || !written) {
+  if (!manifest || !written || 'advice' in written) {
     const isChart =
       node?.release || (node?.presence === 'draft' && activeTab(tabsStore(page).getState()).chart)
-    const advice = manifest ? ADVICE.shared : isChart ? ADVICE.chart : ADVICE.other
+    const usual = manifest ? ADVICE.shared : isChart ? ADVICE.chart : ADVICE.other
+    const advice = written && 'advice' in written ? written.advice : usual
     const keys = path.map((step, depth) => `${'  '.repeat(depth)}${step}:`)
     const text = `${keys.join('\n')} ${JSON.stringify(value)}\n`
     const title = `Annotate ${workload.metadata.name}`

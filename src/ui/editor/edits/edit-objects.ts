@@ -1,5 +1,6 @@
 // Writes changes of several objects into their manifests.
 import type { KubeObject } from '../../../api/object'
+import type { WriteResult } from '../../../manifest/protocol'
 import { idOf } from '../../kinds/graph/node-id'
 import type { ManifestEdit, ManualEdit, ObjectEdit } from '../../session/owners/features'
 import type { Session } from '../../session/owners/session'
@@ -29,8 +30,8 @@ export function editObjects(
       if (!found) return manual('missing')
       const { path, text: before } = found.file
       const after = await editText(session, texts.get(path)?.[1] ?? before, edit)
-      if (after === undefined) return manual('shared')
-      texts.set(path, [before, after])
+      if (!after || 'advice' in after) return manual(after ?? 'shared')
+      texts.set(path, [before, after.text])
       units.add(found.files[0]?.path ?? path)
     }
     for (const [file, change] of texts) {
@@ -52,7 +53,7 @@ async function editText(
   session: Session,
   text: string,
   { id, edit }: ObjectEdit,
-): Promise<string | undefined> {
+): Promise<WriteResult> {
   const { client } = queueOf(session.page)
   const drafts = await draftsIn(session, client, { path: '', text })
   const { object, place } = drafts.findLast((draft) => idOf(draft.object) === id) ?? {}
@@ -62,7 +63,7 @@ async function editText(
     fields: fields.map((field) => ({ ...field, object: 0 })),
     objects: objects.map((one) => withoutNamespace(one, kubectlNamespace(session))),
   }
-  return (await client.write({ text, locations: [place], plan, places: [] }))?.text
+  return client.write({ text, locations: [place], plan, places: [] })
 }
 
 /** An object in the present namespace probably doesn't name it, so its new neighbor shouldn't. */

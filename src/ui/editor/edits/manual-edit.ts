@@ -12,7 +12,7 @@ const ADVICE = {
   changed: 'The tab has changed meanwhile. Try again, or make the change yourself:',
 }
 
-export type ManualReason = keyof typeof ADVICE
+export type ManualReason = keyof typeof ADVICE | { readonly advice: string }
 
 interface Change {
   /** The ID of the object that has the fields. */
@@ -31,7 +31,9 @@ export async function manualEdit(
     const byPath = fields.map(({ path, value }) => [pathText(path), value ?? null])
     return [...(fields.length > 0 ? [{ [id]: Object.fromEntries(byPath) }] : []), ...objects]
   })
-  return { advice: ADVICE[reason], text: (await client.toYaml(values)).join('---\n') }
+  const advice =
+    typeof reason === 'string' ? ADVICE[reason] : `${reason.advice} Or make the change yourself:`
+  return { advice, text: (await client.toYaml(values)).join('---\n') }
 }
 
 function pathText(path: FieldPath): string {

@@ -47,6 +47,7 @@ import { simplifyMarker, withClosestCorrections } from './corrections'
 import { customSchemas } from './custom-schemas'
 import { editorDefinitionsStore } from './definitions'
 import editorWorkerUrl from './editor.worker?worker&url'
+import { withoutFalseMarks } from './false-marks'
 import { onSchemaRequest, whenFirstUsed } from './first-use'
 import { type Kind, kubernetesJsonSchema, manifestKinds, SCHEMA_URI } from './json-schema'
 import { registerKindCompletion } from './kind-completion'
@@ -140,7 +141,7 @@ function forMonacoYaml(
   // Don't report missing required fields in an empty document, which kubectl ignores.
   const setModelMarkers: typeof monaco.editor.setModelMarkers = (model, _owner, markers) =>
     markChecks(model, {
-      checks: markers
+      checks: withoutFalseMarks(model, markers)
         .filter((marker) => !isInEmptyDocument(model, marker.startLineNumber))
         .map(simplifyMarker),
     })

@@ -1,3 +1,4 @@
+import { listItems } from '../../../api/machinery/list-items'
 import type {
   ManifestDocument,
   ManifestError,
@@ -80,10 +81,8 @@ export function flattenLists(
   value: unknown,
   location: Omit<LocatedObject, 'value'>,
 ): readonly LocatedObject[] {
-  const fields = (value ?? {}) as ManifestDocument['value']
-  const { kind, items } = fields
-  if (!String(kind).endsWith('List') || !Array.isArray(items))
-    return [{ ...location, value: fields }]
+  const items = listItems(value)
+  if (!items) return [{ ...location, value: (value ?? {}) as ManifestDocument['value'] }]
   return items.flatMap((item: unknown, number) =>
     flattenLists(item, { ...location, itemPath: [...location.itemPath, 'items', number] }),
   )
