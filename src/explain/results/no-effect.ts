@@ -79,7 +79,7 @@ const networkPolicy: Rule = ({ object, isGone }, { objects, machinery }, it) => 
   )
   if (pods.length === 0) return noPod('Its podSelector matches none.')
   if (isGone) return `${it} no longer applies to ${sharesText(sharesOf(pods))}.`
-  const hasFlannel = objects.list('DaemonSet').some(runsOnlyFlannel)
+  const hasFlannel = objects.list<DaemonSet>('DaemonSet').some(runsOnlyFlannel)
   if (hasFlannel) return noPod("The network plugin, flannel, doesn't enforce policies.")
   const directions = formatList(spec.policyTypes ?? []).toLowerCase()
   const dns = activePods(objects, 'kube-system').find(
