@@ -21,6 +21,7 @@ jobs:
           - { flag: --narrator, seeds: 200 }
           - { flag: --mistakes, seeds: 5 }
           - { flag: --mutants, seeds: 40 }
+          - { flag: --additions, seeds: 500 }
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:

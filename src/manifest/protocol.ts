@@ -1,5 +1,5 @@
 // The messages between `ManifestClient` and its worker.
-import type { Place, Plan } from './additions/addition'
+import type { App, Place, Plan } from './additions/addition'
 import type { Note } from './notes/find-notes'
 import type { SchemaData } from './parse/kubernetes-schema'
 import type { ManifestDocument, ParsedManifest, TextRange } from './parse/parse-manifest'
@@ -36,6 +36,9 @@ export interface Written {
  */
 export type WriteResult = Written | { readonly advice: string } | undefined
 
+/** A plan as the cluster would accept it, or else the API server's reason for refusing it. */
+export type TriedPlan = { readonly plan: Plan } | { readonly refusal: string }
+
 /** Replaces as many lines as it has, from the 1-based `line` on. One of them may hold a line break. */
 export interface LineEdit {
   readonly line: number
@@ -65,6 +68,7 @@ export type ManifestQuery =
   /** Only a worker's first review has the schema. */
   | { readonly type: 'review'; readonly text: string; readonly schema: SchemaData | undefined }
   | { readonly type: 'locate'; readonly fields: readonly FieldRef[] }
+  | { readonly type: 'try'; readonly app: App; readonly plan: Plan }
   | { readonly type: 'write'; readonly request: WriteRequest }
   | { readonly type: 'yaml'; readonly values: readonly unknown[] }
 
@@ -81,6 +85,7 @@ export interface ManifestResults {
   readonly notes: AnnotatedManifest
   readonly review: readonly ReviewedDocument[]
   readonly write: WriteResult
+  readonly try: TriedPlan
   readonly yaml: readonly string[]
 }
 

@@ -1,45 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '../../api/object'
 import { childAt, withField } from '../../std/plain-object'
+import { appAfter, empty, offerOf } from '../../testing/additions/steps'
+import { applyPlan } from '../trial/edit-plan'
 import type { App, Place, Plan } from './addition'
 import { offersFor } from './offers'
 import { skeletons } from './skeletons'
-
-const empty: App = {
-  file: [],
-  otherFiles: [],
-  live: [],
-  defaultNamespace: 'default',
-  hasRemedies: true,
-}
-
-/** A step is an addition's id, with its target and its variant: `connection Deployment/my-app redis`. */
-function offerOf(app: App, step: string) {
-  const [id, target, variant] = step.split(' ')
-  const index = app.file.findIndex(({ kind, metadata }) => `${kind}/${metadata.name}` === target)
-  const offers = offersFor(app, target ? index : undefined)
-  const offer = offers.find((one) => one.id === id && one.variant === variant)
-  if (!offer) throw new Error(`"${step}" isn't offered`)
-  return offer
-}
-
-function written({ file }: App, { fields, objects }: Plan): KubeObject[] {
-  const all = [...file, ...objects]
-  for (const { object, path, value } of fields)
-    all[object] = withField(all[object], path, value) as KubeObject
-  return all
-}
-
-function appAfter(steps: string): App {
-  const complete = (object: KubeObject) =>
-    object.kind === 'Namespace' || object.metadata.namespace
-      ? object
-      : (withField(object, ['metadata', 'namespace'], 'default') as KubeObject)
-  let app = empty
-  for (const step of steps.split(/, ?/))
-    app = { ...app, file: written(app, offerOf(app, step).plan()).map(complete) }
-  return app
-}
 
 const valueAt = (objects: readonly KubeObject[], { object, path }: Place): unknown =>
   path.reduce<unknown>(childAt, objects[object])
@@ -132,15 +98,6 @@ describe('an addition writes', () => {
     ],
   ])('%s: %s %s', (steps, target, path, value) => {
     expect(fieldOf(appAfter(steps), target, path)).toEqual(value)
-  })
-
-  it('resources for a new pod, if its namespace has a quota of them', () => {
-    const metadata = { name: 'compute', namespace: 'default' }
-    const quota = { kind: 'ResourceQuota', metadata, spec: { hard: { 'limits.cpu': '4' } } }
-    const { objects } = offerOf({ ...empty, live: [quota] }, 'pod').plan()
-    expect(objects).toMatchObject([
-      { spec: { containers: [{ resources: { limits: { cpu: '500m' } } }] } },
-    ])
   })
 
   it('no name that another file or the cluster has', () => {
@@ -309,7 +266,7 @@ const enabledOffers = (app: App) =>
 it('every plan has short notes, and blanks whose places agree', () => {
   for (const offer of enabledOffers(everything)) {
     const plan = offer.plan()
-    const objects = written(everything, plan)
+    const objects = applyPlan(everything, plan).file
     expect(plan.notes.length, offer.id).toBeGreaterThan(0)
     for (const { text } of plan.notes) expect(text.split(' ').length, text).toBeLessThanOrEqual(8)
     for (const { places } of plan.blanks) {

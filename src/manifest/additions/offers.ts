@@ -1,6 +1,6 @@
 // The table of additions, in the order of the menu.
 import type { Service } from '../../api/generated/core-v1'
-import { keyOf } from '../../api/object'
+import { type KubeObject, keyOf } from '../../api/object'
 import { typeOf } from '../../explain/references/object-type'
 import { WORKLOAD_TYPES } from '../../explain/references/pod-template'
 import { assert } from '../../std/assert'
@@ -16,6 +16,7 @@ import { quota } from './namespace/quota'
 import { ingressPath } from './service/ingress'
 import { serviceTypes } from './service/service-type'
 import { Survey } from './survey'
+import { workloadOf } from './workload'
 import { address, hostNameHint } from './workload/address'
 import { autoscaler } from './workload/autoscaler'
 import { disruptionBudget } from './workload/budget'
@@ -32,7 +33,7 @@ import { resources } from './workload/resources'
 export const LIVE_KINDS: readonly string[] = [
   ...WORKLOAD_TYPES,
   ...`ConfigMap HorizontalPodAutoscaler HTTPRoute Ingress IngressClass LimitRange Namespace
-  NetworkPolicy PersistentVolumeClaim PodDisruptionBudget ResourceQuota Role RoleBinding Secret
+  NetworkPolicy Node PersistentVolumeClaim PodDisruptionBudget ResourceQuota Role RoleBinding Secret
   Service ServiceAccount StorageClass`.split(/\s+/),
 ]
 
@@ -74,6 +75,13 @@ function entriesFor(survey: Survey, target: number | undefined): readonly Entry[
   return object && type === 'Namespace' ? [quota(survey, object.metadata.name, target)] : []
 }
 
+/** Whether an object has additions. This is much cheaper than listing them. */
+export const hasOffers = (object: KubeObject): boolean =>
+  ['Service', 'Namespace'].includes(typeOf(object)) || workloadOf(object) !== undefined
+
+/** By app, so that a menu reads the file once and not once for each object. */
+const surveyCache = new WeakMap<App, Survey>()
+
 /** Whether the file has an object again further down, where it replaces this one at Apply. */
 function isReplaced({ file }: App, index: number): boolean {
   const [first, ...later] = file.slice(index).map((object) => `${typeOf(object)} ${keyOf(object)}`)
@@ -87,7 +95,9 @@ function isReplaced({ file }: App, index: number): boolean {
 export function offersFor(app: App, target?: number): readonly Offer[] {
   const replaced =
     target !== undefined && isReplaced(app, target) && 'A later object has the same name'
-  return entriesFor(new Survey(app), target).map(({ draft, kinds = [], disabled, ...entry }) => ({
+  const survey = surveyCache.get(app) ?? new Survey(app)
+  surveyCache.set(app, survey)
+  return entriesFor(survey, target).map(({ draft, kinds = [], disabled, ...entry }) => ({
     ...entry,
     kindNames: kinds.flatMap(namesOfKind),
     disabled: replaced || disabled || undefined,

@@ -1,70 +1,82 @@
-// Keeps the app's NetworkPolicies from blocking a new caller.
+// Asks the engine's evaluation of NetworkPolicies about a call between the app's workloads.
+import type { Pod, Service, ServicePort } from '../../api/generated/core-v1'
 import type { NetworkPolicy, NetworkPolicyPeer } from '../../api/generated/networking-v1'
-import { type Labels, selectorMatches } from '../../api/machinery/selectors'
-import { INGRESS_NAMESPACE } from '../../lab/spec/system-namespaces'
-import { append, noted } from './draft'
+import { type Direction, evaluatePolicies, policyOf } from '../../api/machinery/network-policies'
+import { targetPortOf } from '../../api/machinery/target-port'
+import { keyOf } from '../../api/object'
 import type { Survey } from './survey'
 import type { Workload } from './workload'
 
-/** The pods of a caller. */
-export type Peer = Pick<Workload, 'name' | 'namespace' | 'labels' | 'selector'>
+/** The pods at one end of a call. `spec` resolves the names of their ports. */
+export type Peer = Pick<Workload, 'name' | 'namespace' | 'labels' | 'selector'> &
+  Partial<Pick<Workload, 'spec'>>
 
-const nameLabel = 'kubernetes.io/metadata.name'
-
-export const ingressController: Peer = {
-  name: 'the ingress controller',
-  namespace: INGRESS_NAMESPACE,
-  labels: { 'app.kubernetes.io/name': 'ingress-nginx' },
-  selector: {},
+export interface Connection {
+  /** Undefined for callers whose pods are unknown, such as visitors from outside the cluster. */
+  readonly from: Peer | undefined
+  readonly to: Peer
+  /** The port of the pods, and not that of their Service. */
+  readonly port: number
+  readonly protocol: string
 }
+
+const namespaceLabel = 'kubernetes.io/metadata.name'
 
 /** Returns an item of `from` or `to`, for a policy in the namespace `home`. */
 export function peerItem({ namespace, selector }: Peer, home: string): NetworkPolicyPeer {
   const podSelector = Object.keys(selector).length > 0 ? { matchLabels: selector } : undefined
   if (namespace === home) return { podSelector: podSelector ?? {} }
-  const namespaceSelector = { matchLabels: { [nameLabel]: namespace } }
+  const namespaceSelector = { matchLabels: { [namespaceLabel]: namespace } }
   return { namespaceSelector, ...(podSelector && { podSelector }) }
 }
 
-/** Returns the policies that limit the calls to a workload. */
-export const policiesOf = (survey: Survey, { namespace, labels }: Workload) =>
-  survey
-    .all<NetworkPolicy>('NetworkPolicy', namespace)
-    .filter(({ spec }) => selectorMatches(spec?.podSelector ?? {}, labels))
-    .filter(({ spec }) => !spec?.policyTypes?.length || spec.policyTypes.includes('Ingress'))
+const portOfPods = ({ spec }: Peer, port: ServicePort): number | undefined =>
+  targetPortOf({ spec: spec ?? { containers: [] } } as Pod, port)
 
-/** Returns a policy that keeps a peer out, or without a peer all visitors. Undefined if none does. */
-export function blockingPolicy(survey: Survey, workload: Workload, peer?: Peer) {
-  const matches = ({ namespaceSelector, podSelector, ipBlock }: NetworkPolicyPeer) => {
-    if (!peer || ipBlock) return false
-    const own: Labels | undefined = survey.find('Namespace', peer.namespace)?.metadata.labels
-    const isInNamespace = namespaceSelector
-      ? selectorMatches(namespaceSelector, { ...own, [nameLabel]: peer.namespace })
-      : peer.namespace === workload.namespace
-    return isInNamespace && selectorMatches(podSelector ?? {}, peer.labels)
+/** Returns where calls to a Service's port arrive, or without a port those to any of its ports. */
+export function connectionsThrough(
+  survey: Survey,
+  service: Service,
+  { from, port: called }: { readonly from: Peer | undefined; readonly port?: number | undefined },
+): readonly Connection[] {
+  const { ports = [], clusterIP } = service.spec ?? {}
+  // A headless Service doesn't translate ports.
+  const used: readonly ServicePort[] =
+    called && clusterIP === 'None'
+      ? [{ port: called }]
+      : ports.filter(({ port }) => port === (called ?? port))
+  return survey.workloadsOf(service).flatMap((to) =>
+    used.flatMap((one) => {
+      const port = portOfPods(to, one)
+      return port ? { from, to, port, protocol: one.protocol ?? 'TCP' } : []
+    }),
+  )
+}
+
+/** Returns the policies that isolate one end of a connection, and whether one of them allows it. */
+export function evaluate(survey: Survey, connection: Connection, direction: Direction) {
+  const { from, to, port, protocol } = connection
+  const [subject, other] = direction === 'ingress' ? [to, from] : [from, to]
+  if (!subject) return { policies: [], isAllowed: true }
+  const all = survey.all<NetworkPolicy>('NetworkPolicy', subject.namespace)
+  const resolveNamedPort = (name: string) => portOfPods(to, { port, protocol, targetPort: name })
+  const verdict = evaluatePolicies(
+    all.map((policy) => policyOf({ ...policy, spec: policy.spec ?? {} })),
+    direction,
+    {
+      subject,
+      // A pod's address isn't known before it runs. Only a block of all addresses has this one.
+      peer: { ip: '0.0.0.1', ...(other && { pod: other }) },
+      destination: { port, protocol, resolveNamedPort },
+    },
+    (name) => ({ ...survey.find('Namespace', name)?.metadata.labels, [namespaceLabel]: name }),
+  )
+  return {
+    policies: all.filter((policy) => verdict?.isolatedBy.includes(keyOf(policy))),
+    isAllowed: !verdict || verdict.allowedBy !== undefined,
   }
-  const policies = policiesOf(survey, workload)
-  const rules = policies.flatMap(({ spec }) => spec?.ingress ?? [])
-  if (rules.some(({ from = [] }) => from.length === 0 || from.some(matches))) return undefined
-  // A rule in a policy for all pods would open more than this workload.
-  return policies.find(({ spec }) => spec?.podSelector?.matchLabels) ?? policies[0]
 }
 
-/** Returns the rules that let a peer call the workloads, or a warning for a policy that it can't edit. */
-export function admit(survey: Survey, workloads: readonly Workload[], peer: Peer) {
-  const policies = [...new Set(workloads.flatMap((one) => blockingPolicy(survey, one, peer) ?? []))]
-  const indexOf = (policy: NetworkPolicy) =>
-    policy.spec?.podSelector?.matchLabels ? survey.app.file.indexOf(policy) : -1
-  const fields = policies
-    .filter((policy) => indexOf(policy) >= 0)
-    .flatMap((policy) => {
-      const from = [peerItem(peer, policy.metadata.namespace ?? '')]
-      const rule = noted(`Lets ${peer.name} call these pods`, { from })
-      const edits = append(['spec', 'ingress'], policy.spec?.ingress, rule)
-      return edits.map((edit) => ({ ...edit, object: indexOf(policy) }))
-    })
-  const warnings = policies
-    .filter((policy) => indexOf(policy) < 0)
-    .map(({ metadata }) => `The NetworkPolicy ${metadata.name} doesn't admit ${peer.name} yet.`)
-  return { fields, warnings }
-}
+/** Whether a policy is meant for some pods. A new rule in any other would open all pods of its namespace. */
+export const selectsByLabel = ({ spec }: NetworkPolicy): boolean =>
+  Object.keys(spec?.podSelector?.matchLabels ?? {}).length > 0

@@ -16,14 +16,20 @@ import { type Workload, workloadOf } from './workload'
 /** Leaves room for a number, and for what a CronJob or a StatefulSet appends. */
 const nameLengthMax = 48
 
+/** A call that a workload's configuration names. `port` is undefined if nothing gives one. */
+interface ServiceCall {
+  readonly service: Service
+  readonly port: number | undefined
+}
+
 export class Survey {
   readonly app: App
   /** The workloads of the open files that have a container. */
   readonly workloads: readonly Workload[]
   readonly #byType: ReadonlyMap<string, readonly KubeObject[]>
   readonly #byId = new Map<string, KubeObject>()
-  /** The Services that each workload calls. Finding them reads all its configuration. */
-  readonly #callsCache = new Map<Workload, ReadonlySet<string>>()
+  /** Each workload's calls. Finding them reads all its configuration. */
+  readonly #callsCache = new Map<Workload, readonly ServiceCall[]>()
 
   constructor(app: App) {
     this.app = app
@@ -42,6 +48,10 @@ export class Survey {
   all<T extends KubeObject>(type: string, namespace?: string): readonly T[] {
     const objects = (this.#byType.get(type) ?? []) as readonly T[]
     return namespace ? objects.filter(({ metadata }) => metadata.namespace === namespace) : objects
+  }
+
+  inNamespace(namespace: string): readonly KubeObject[] {
+    return [...this.#byId.values()].filter(({ metadata }) => metadata.namespace === namespace)
   }
 
   find<T extends KubeObject>(type: string, name: string, namespace?: string): T | undefined {
@@ -95,22 +105,28 @@ export class Survey {
     }
   }
 
-  /** Returns the workloads whose configuration names a Service of this one. */
-  callersOf(workload: Workload): readonly Workload[] {
-    const keys = this.servicesOf(workload).map(keyOf)
-    const calls = (other: Workload) => keys.some((key) => this.#callsOf(other).has(key))
-    return this.workloads.filter((other) => other !== workload && calls(other))
+  /** Whether the caller's configuration names a Service of the callee. */
+  calls(caller: Workload, callee: Workload): boolean {
+    return (
+      caller !== callee &&
+      this.callsOf(caller).some(({ service }) => serviceSelects(service, callee))
+    )
   }
 
-  #callsOf(workload: Workload): ReadonlySet<string> {
+  callersOf(workload: Workload): readonly Workload[] {
+    return this.workloads.filter((other) => this.calls(other, workload))
+  }
+
+  callsOf(workload: Workload): readonly ServiceCall[] {
     const cached = this.#callsCache.get(workload)
     if (cached) return cached
-    const keys = containersOf(workload.spec)
+    const calls = containersOf(workload.spec)
       .flatMap((one) => findCalls(this.callerOf(workload, one), this.all<Service>('Service')))
-      .flatMap(({ target }) =>
-        target.type === 'service' ? `${target.namespace}/${target.name}` : [],
-      )
-    const calls = new Set(keys)
+      .flatMap(({ target, port }) => {
+        const service =
+          target.type === 'service' && this.find<Service>('Service', target.name, target.namespace)
+        return service ? { service, port } : []
+      })
     this.#callsCache.set(workload, calls)
     return calls
   }

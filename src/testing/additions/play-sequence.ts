@@ -1,38 +1,55 @@
-// One random sequence of additions, from the first text to the visits of the running app.
-import { ok } from 'node:assert/strict'
-import type { Job } from '../../api/generated/batch-v1'
-import type { Service } from '../../api/generated/core-v1'
+// One random sequence of additions, which the cluster then judges. A seed starts from a healthy file,
+// from a file with one slip, or in a namespace with random limits, quotas and policies.
+import { deepStrictEqual, ok } from 'node:assert/strict'
+import { stringify } from 'yaml'
 import type { Ingress } from '../../api/generated/networking-v1'
-import { selectorMatches } from '../../api/machinery/selectors'
 import { type KubeObject, keyOf } from '../../api/object'
-import { INGRESSES, JOBS, PODS } from '../../api/resources'
+import { INGRESSES, JOBS } from '../../api/resources'
 import { newClusterDefaults } from '../../lab/spec/spec'
-import type { Example } from '../../lessons/examples/example'
-import type { App, Offer } from '../../manifest/additions/addition'
+import type { App, Offer, Plan } from '../../manifest/additions/addition'
 import { offersFor } from '../../manifest/additions/offers'
-import { Survey } from '../../manifest/additions/survey'
-import type { Workload } from '../../manifest/additions/workload'
-import { needsDatabase } from '../../manifest/additions/workload/edit-workload'
+import { tryPlan } from '../../manifest/trial/try-plan'
 import { type Random, randomStream } from '../../sim/random'
-import { seconds } from '../../sim/time'
+import { minutes, seconds } from '../../sim/time'
 import { groupBy } from '../../std/group-by'
+import { objectsOf } from '../scenario/manifest'
+import { galleryManifests } from '../swarm/broken-apps/apps'
+import { slipsOf, withSlip } from '../swarm/broken-apps/slips'
+import { pick } from '../swarm/faults'
+import { reportOf, type SeedReport } from '../swarm/run-seed'
+import { checkConnections, checkIngresses, dryRunFaults, lackingPods, visitWebApps } from './judges'
+import { randomRules } from './namespace-rules'
 import { styles } from './restyle'
 import { RunningApp } from './running-app'
 import { draftsOf, writeAddition } from './write-addition'
 
 const additionsMax = 12
-const webImage = /^(nginx:1\.30|wordpress:7\.2|you\/)/
 /** These need earlier additions, so a fair choice would seldom reach them. */
 const rareIds = ['connection', 'ingress', 'service', 'disk']
 
-const pick = <T>(random: Random, list: readonly T[]): T => list[random.below(list.length)] as T
+/** The gallery's examples that have a workload, and that run on two workers without a further step. */
+const healthyIds = `autoscaler bad-rollout blue-green canary cinema claim-or-empty-dir config-file
+config-map config-update create-or-apply cron-job daemon-set default-namespace dependent-variables
+downward guestbook headless indexed-job ingress init job job-sidecar label-or-annotation limit-range
+log-sidecar min-ready mongo-express namespace nfs node-logs node-port other-namespace partition pdb
+pending-address pod ports post-start postgres-init projected proxy rbac-service-account rbac-user
+recreate redis-config replicated rollout run-as-user scale secret session-affinity shared-files
+sidecar stateful-set stateful-set-data token-audience two-containers two-tiers web
+wordpress`.split(/\s+/)
+const healthy = galleryManifests.filter(({ name }) => healthyIds.includes(name))
 
-interface Choice {
-  readonly offer: Offer
-  readonly target: KubeObject | undefined
-}
+export const additionEvents = [
+  'an addition was written',
+  'an addition was adjusted',
+  'an addition was refused',
+  'an addition warned of a policy',
+  'a new connection was called',
+] as const
 
-function choose(random: Random, app: App): Choice {
+const textOf = (objects: readonly KubeObject[]): string =>
+  objects.map((object) => stringify(object, { aliasDuplicateObjects: false })).join('---\n')
+
+function choose(random: Random, app: App): { offer: Offer; target: KubeObject | undefined } {
   const choicesFor = (at?: number) =>
     offersFor(app, at)
       .filter(({ disabled }) => !disabled)
@@ -44,82 +61,156 @@ function choose(random: Random, app: App): Choice {
   return pick(random, pick(random, [...byId, ...rare, ...rare, ...rare])[1])
 }
 
-/** Visits each web app's pods, and each way in that leads to one. */
-function visit(running: RunningApp, survey: Survey): void {
-  const { cluster } = running
-  const failing = new Set(survey.workloads.filter((one) => needsDatabase(survey, one)))
-  for (const one of failing) for (const caller of survey.callersOf(one)) failing.add(caller)
-  const isWebApp = (one: Workload) => webImage.test(one.main.image ?? '') && !failing.has(one)
-  for (const workload of survey.workloads.filter(isWebApp)) {
-    const { namespace, selector, port } = workload
-    const pods = cluster
-      .list(PODS, namespace)
-      .filter(({ metadata }) => !metadata.deletionTimestamp)
-      .filter(({ metadata }) => selectorMatches({ matchLabels: selector }, metadata.labels))
-    ok(pods.length > 0, `${workload.name} has no pod`)
-    for (const pod of pods)
-      running.expectAnswer(`pod/${keyOf(pod)}`, `http://${pod.status?.podIP}:${port}/`)
-    for (const service of survey.servicesOf(workload)) {
-      for (const url of waysInto(survey, service)) running.expectAnswer('outside', url)
-    }
-  }
-}
+class Sequence {
+  readonly random: Random
+  readonly running: RunningApp
+  readonly steps: string[] = []
+  readonly counts = new Map<string, number>()
+  text = ''
+  readonly #restyle: (text: string) => string
+  #live: readonly KubeObject[]
+  /** The objects that an addition has said must be created again, by kind and key. */
+  readonly #toRecreate = new Map<string, KubeObject>()
+  /** The variables of the connections without a warning, as `LABEL NAME=VALUE`. */
+  readonly #variables: string[] = []
+  /** The hosts of the Ingresses without a warning. */
+  readonly #hosts: string[] = []
 
-function waysInto(survey: Survey, service: Service): readonly string[] {
-  const ingresses = survey.referrers('Ingress', service) as readonly Ingress[]
-  const hosts = ingresses.flatMap(({ spec }) => spec?.rules?.[0]?.host ?? [])
-  const isOpen = /NodePort|LoadBalancer/.test(service.spec.type ?? '')
-  const { name, namespace } = service.metadata
-  return [...hosts, ...(isOpen ? [`${name}.${namespace}`] : [])].map((host) => `http://${host}/`)
-}
-
-const isComplete = ({ status }: Job) => status?.completionTime !== undefined
-
-/** Returns the final text. Throws an error with the steps and the text if a check fails. */
-export async function playSequence(seed: number, examples: readonly Example[]): Promise<string> {
-  const random = randomStream(seed, 'additions')
-  const start = random.below(2) === 0 ? pick(random, examples) : undefined
-  const [styleName, restyle] = pick(random, Object.entries(styles))
-  const ingress = random.below(4) === 0 || !!start?.yaml.includes('kind: Ingress')
-  const running = new RunningApp({ ...newClusterDefaults, seed, masters: 1, workers: 2, ingress })
-  const steps = [`seed ${seed}`, start?.id ?? 'an empty file', styleName]
-  let text = start ? restyle(start.yaml) : ''
-  let live = running.liveObjects()
-  const fixed = new Map<string, KubeObject>()
-  const appNow = async (): Promise<App> => {
-    const file = (await draftsOf(text)).map(({ object }) => object)
-    return { file, otherFiles: [], live, defaultNamespace: 'default', hasRemedies: true }
+  constructor(seed: number) {
+    this.random = randomStream(seed, 'additions')
+    const [style, restyle] = pick(this.random, Object.entries(styles))
+    this.#restyle = restyle
+    const start = seed % 3 === 1 || this.random.below(2) ? pick(this.random, healthy) : undefined
+    this.text = start?.yaml ?? ''
+    this.steps.push(start?.name ?? 'an empty file', style)
+    const ingress = this.random.below(4) === 0 || this.text.includes('kind: Ingress')
+    this.running = new RunningApp({ ...newClusterDefaults, seed, masters: 1, workers: 2, ingress })
+    this.#live = this.running.liveObjects()
   }
-  const apply = () => {
-    steps.push('Apply')
-    running.apply(text, [...fixed.values()])
-    fixed.clear()
-    running.settle()
-    live = running.liveObjects()
-  }
-  try {
-    for (let left = 1 + random.below(additionsMax); left > 0; left--) {
-      if (text !== '' && random.below(8) === 0) apply()
-      const { offer, target } = choose(random, await appNow())
-      const plan = offer.plan()
-      steps.push(`${offer.id}: ${plan.summary}`)
-      if (target && plan.warning?.includes('created again'))
-        fixed.set(`${target.kind} ${keyOf(target)}`, target)
-      const written = await writeAddition(text, plan, random.below(4) === 0 ? `${left}` : '')
-      text = text === '' ? restyle(written) : written
-    }
-    apply()
-    running.cluster.until('the Jobs are complete', () =>
-      running.cluster.list(JOBS).every(isComplete),
+
+  /** Every addition must be written, and the app must run. */
+  async playHealthy(): Promise<void> {
+    const { cluster } = this.running
+    await this.#addSome(() => this.#apply(true))
+    ok(!this.counts.has('an addition was refused'), 'an addition was refused')
+    this.#apply(true)
+    cluster.until('the Jobs are complete', () =>
+      cluster.list(JOBS).every(({ status }) => status?.completionTime),
     )
-    running.cluster.until('each Ingress has an address', () =>
-      running.cluster.list(INGRESSES).every(({ status }) => status?.loadBalancer?.ingress?.length),
+    this.#checkCalls()
+    visitWebApps(cluster)
+  }
+
+  /** The API server must find no fault that the slip alone doesn't cause. */
+  async playWithSlip(): Promise<void> {
+    const objects = objectsOf(this.text)
+    const slip = pick(this.random, slipsOf(objects))
+    this.steps.push(slip.name)
+    this.text = textOf(withSlip(objects, slip))
+    const known = dryRunFaults(this.running.cluster, this.text)
+    await this.#addSome()
+    const faults = dryRunFaults(this.running.cluster, this.text)
+    deepStrictEqual(
+      faults.filter((fault) => !known.includes(fault)),
+      [],
+    )
+  }
+
+  /** Nothing new may be refused, and no new call may be blocked without a warning. */
+  async playWithRules(): Promise<void> {
+    const { cluster } = this.running
+    const rules = randomRules(this.random).filter((rule) => cluster.tryApply(rule).ok)
+    this.steps.push(JSON.stringify(rules))
+    cluster.advance(seconds(2))
+    const startsWell = this.text && this.running.canApply(this.text)
+    if (startsWell) this.#apply(false)
+    // The rules may refuse the example itself. Then the sequence starts without it.
+    if (this.text && (!startsWell || lackingPods(cluster).length > 0)) {
+      this.running.remove()
+      this.text = ''
+    }
+    const inFile = rules.filter(() => this.random.below(2) === 0)
+    this.text = [textOf(inFile), this.text].filter(Boolean).join('---\n')
+    this.#live = this.running.liveObjects()
+    await this.#addSome(() => this.#apply(false))
+    if (this.text === '') return
+    this.#apply(false)
+    cluster.until('no pod is refused', () => lackingPods(cluster).length === 0, minutes(10))
+    this.#checkCalls()
+  }
+
+  async #addSome(apply?: () => void): Promise<void> {
+    const { random } = this
+    this.text &&= this.#restyle(this.text)
+    for (let left = 1 + random.below(additionsMax); left > 0; left--) {
+      if (this.text !== '' && random.below(8) === 0) apply?.()
+      const file = (await draftsOf(this.text)).map(({ object }) => object)
+      const live = this.#live
+      const app = { file, otherFiles: [], live, defaultNamespace: 'default', hasRemedies: true }
+      const { offer, target } = choose(random, app)
+      const offered = offer.plan()
+      this.steps.push(`${offer.id}: ${offered.summary}`)
+      const tried = tryPlan(app, offered)
+      if ('refusal' in tried) {
+        this.steps.push(tried.refusal)
+        this.#count('an addition was refused')
+        continue
+      }
+      const { plan } = tried
+      this.#count('an addition was written')
+      if (plan.notes.length > offered.notes.length) this.#count('an addition was adjusted')
+      if (target && plan.warning?.includes('created again'))
+        this.#toRecreate.set(`${target.kind} ${keyOf(target)}`, target)
+      if (plan.warning?.includes('NetworkPolicy')) this.#count('an addition warned of a policy')
+      else this.#recordCalls(plan, target)
+      const written = await writeAddition(this.text, plan, random.below(4) === 0 ? `${left}` : '')
+      this.text = this.text === '' ? this.#restyle(written) : written
+    }
+  }
+
+  #recordCalls({ fields, objects }: Plan, target: KubeObject | undefined): void {
+    const label = JSON.stringify(target ?? {}).match(/"app":"([^"]+)"/)?.[1]
+    const variables = fields.filter(({ path }) => path.includes('env')).flatMap((one) => one.value)
+    for (const { name, value } of variables as { name: string; value?: string }[])
+      if (/_(HOST|URL)$/.test(name)) this.#variables.push(`${label} ${name}=${value}`)
+    for (const object of objects.filter(({ kind }) => kind === 'Ingress'))
+      this.#hosts.push((object as Ingress).spec!.rules![0]!.host!)
+  }
+
+  #apply(mustWork: boolean): void {
+    this.steps.push('Apply')
+    this.running.apply(this.text, [...this.#toRecreate.values()])
+    this.#toRecreate.clear()
+    this.running.settle(mustWork)
+    this.#live = this.running.liveObjects()
+  }
+
+  #checkCalls(): void {
+    const { cluster } = this.running
+    cluster.until('each Ingress has an address', () =>
+      cluster.list(INGRESSES).every(({ status }) => status?.loadBalancer?.ingress?.length),
     )
     // Every kube-proxy needs a moment for the last endpoints.
-    running.cluster.advance(seconds(3))
-    visit(running, new Survey({ ...(await appNow()), live: [] }))
-    return text
-  } catch (error) {
-    throw new Error(`${steps.join('; ')}\n${(error as Error).message}\n${text}`, { cause: error })
+    cluster.advance(seconds(3))
+    if (checkConnections(cluster, this.#variables) > 0) this.#count('a new connection was called')
+    checkIngresses(cluster, this.#hosts)
   }
+
+  #count(event: (typeof additionEvents)[number]): void {
+    this.counts.set(event, (this.counts.get(event) ?? 0) + 1)
+  }
+}
+
+/** Returns the report with the final text. Throws an error with the steps and the text if a check fails. */
+export async function playSequence(seed: number): Promise<SeedReport & { text: string }> {
+  const sequence = new Sequence(seed)
+  try {
+    if (seed % 3 === 0) await sequence.playHealthy()
+    else if (seed % 3 === 1) await sequence.playWithSlip()
+    else await sequence.playWithRules()
+  } catch (error) {
+    const message = `${sequence.steps.join('; ')}\n${(error as Error).message}\n${sequence.text}`
+    throw new Error(message, { cause: error })
+  }
+  return { ...reportOf(sequence.running.cluster), counts: sequence.counts, text: sequence.text }
 }

@@ -1,4 +1,4 @@
-// A cluster in which a user applies one file, takes the remedies that Add relies on, and visits the app.
+// A cluster in which a user applies one file, and takes the remedies that Add relies on.
 import { ok } from 'node:assert/strict'
 import type { KubeObject, ResourceRef } from '../../api/object'
 import { apiVersionOf } from '../../api/object'
@@ -43,11 +43,21 @@ export class RunningApp {
       )
   }
 
+  /** Applies the text, and returns whether the API server has accepted all of it. */
+  canApply(text: string): boolean {
+    this.cluster.perform({ type: 'writeFile', path: 'app.yaml', text })
+    return workstationAt(this.cluster).type(applyLine).exitCode === 0
+  }
+
+  /** Deletes the objects of the text that was applied last, with their claims. */
+  remove(): void {
+    this.#run('kubectl delete -f app.yaml --ignore-not-found --cascade=foreground')
+    this.#run('kubectl delete pvc --all')
+  }
+
   /** Applies the text. `fixed` are the objects that additions have said must be created again. */
   apply(text: string, fixed: readonly KubeObject[]): void {
-    const user = workstationAt(this.cluster)
-    this.cluster.perform({ type: 'writeFile', path: 'app.yaml', text })
-    if (user.type(applyLine).exitCode === 0) return
+    if (this.canApply(text)) return
     for (const { kind, metadata } of fixed)
       this.#run(
         `kubectl delete ${kind} ${metadata.name} -n ${metadata.namespace} --cascade=foreground`,
@@ -55,16 +65,17 @@ export class RunningApp {
     this.#run(applyLine)
   }
 
-  /** Waits until the app's entries are ok, and takes remedies meanwhile. */
-  settle(): void {
+  /** Waits until the app's entries are ok, and takes remedies meanwhile. Throws only if it must work. */
+  settle(mustWork: boolean): void {
     const { cluster } = this
-    const deadline = cluster.now + minutes(8)
+    const deadline = cluster.now + minutes(mustWork ? 8 : 2)
     for (;;) {
       cluster.advance(seconds(5))
       const entries = cluster.cluster.diagnose().entries.filter(({ object }) => object)
       const open = entries.filter((entry) => !isDone(entry))
       const hasRemedied = entries.some(({ cause }) => cause) && this.#takeRemedies()
       if (open.length === 0 && !hasRemedied) return
+      if (!mustWork && cluster.now >= deadline) return
       ok(cluster.now < deadline, formatDiagnosis({ entries: open }, cluster.now))
     }
   }
@@ -83,11 +94,6 @@ export class RunningApp {
   #run(line: string): void {
     const { exitCode, stderr } = workstationAt(this.cluster).type(line)
     ok(exitCode === 0, `${line}: ${stderr}`)
-  }
-
-  expectAnswer(from: string, url: string): void {
-    const { status, error } = this.cluster.request(from, url)
-    ok(status && status < 400, `${url} answers ${from} with ${status} ${error ?? ''}`)
   }
 }
 

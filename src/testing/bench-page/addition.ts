@@ -1,45 +1,55 @@
-// The wait from choosing an addition until its lines are drawn.
+// The waits for the menu Add, and from choosing an addition until its lines are drawn.
 import type { Browser, Page } from '@playwright/test'
 import { stringify } from 'yaml'
+import { withField } from '../../std/plain-object'
 import type { Measurement } from '../bench/measurement'
 import { deployment, openPage } from './open-page'
 
-const LINE_COUNTS = process.env.KUBARIUM_BENCH_SMALLEST ? [500] : [500, 5000]
+const LINE_COUNTS = process.env.KUBARIUM_BENCH_SMALLEST ? [800] : [800, 8000]
 const RUN_COUNT = process.env.KUBARIUM_BENCH_SMALLEST ? 1 : 5
 /** How long the user looks at the menu. */
 const READING_MS = 500
 
+/** Deployments with a port, so that each can be called by all others, and their Services. */
 function manifestOf(lineCount: number): string {
-  const textOf = (index: number) =>
-    stringify(deployment(`app-${index}`, 1), { aliasDuplicateObjects: false })
+  const textOf = (index: number) => {
+    const name = `app-${index}`
+    const container = { name: 'app', image: 'acme/app:1.0', ports: [{ containerPort: 8080 }] }
+    const spec = { selector: { app: name }, ports: [{ port: 8080 }] }
+    return [
+      withField(deployment(name, 1), ['spec', 'template', 'spec', 'containers'], [container]),
+      { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec },
+    ]
+      .map((object) => stringify(object, { aliasDuplicateObjects: false }))
+      .join('---\n')
+  }
   const count = Math.ceil(lineCount / textOf(0).split('\n').length)
   return Array.from({ length: count }, (_, index) => textOf(index)).join('---\n')
 }
 
-/** Runs in the page. Resolves to the milliseconds until the frame after the one with the new lines. */
-const timeAddition = (entry: HTMLElement) =>
+/** Runs in the page. Resolves to the milliseconds from a click until the frame after the one with its result. */
+const timeClick = (button: HTMLElement, result: string) =>
   new Promise<number>((resolve) => {
     const start = performance.now()
     const poll = () => {
-      if (document.querySelector('.added-line'))
-        setTimeout(() => resolve(performance.now() - start))
+      if (document.querySelector(result)) setTimeout(() => resolve(performance.now() - start))
       else requestAnimationFrame(poll)
     }
-    entry.click()
+    button.click()
     poll()
   })
 
-async function addAndUndo(page: Page): Promise<number> {
-  await page.getByTestId('add').click()
+async function addAndUndo(page: Page): Promise<{ menu: number; addition: number }> {
+  const menu = await page.getByTestId('add').evaluate(timeClick, '[data-add="disk"]')
   const entry = page.locator('[data-add="disk"]')
   await entry.hover()
   await page.waitForTimeout(READING_MS)
-  const durationMs = await entry.evaluate(timeAddition)
+  const addition = await entry.evaluate(timeClick, '.added-line')
   await page.keyboard.press('ControlOrMeta+Z')
   await page.locator('.added-line').first().waitFor({ state: 'detached' })
   // The editor reads the restored text again.
   await page.waitForTimeout(2000)
-  return durationMs
+  return { menu, addition }
 }
 
 export async function addition(context: {
@@ -52,13 +62,17 @@ export async function addition(context: {
     const page = await openPage({ ...context, settings: { 'editor.tab.app': tab } })
     await page.waitForSelector('[data-testid="editor"][data-state="ready"]')
     await page.getByTestId('line-note').first().waitFor()
-    const durations: number[] = []
-    for (let run = 0; run < RUN_COUNT; run++) durations.push(await addAndUndo(page))
-    const median = durations.toSorted((a, b) => a - b)[RUN_COUNT >> 1]!
-    measurements.push(
-      { name: `addition-${lineCount}-lines-first`, value: Math.round(durations[0]!), unit: 'ms' },
-      { name: `addition-${lineCount}-lines-median`, value: Math.round(median), unit: 'ms' },
-    )
+    const runs = []
+    for (let run = 0; run < RUN_COUNT; run++) runs.push(await addAndUndo(page))
+    for (const wait of ['menu', 'addition'] as const) {
+      const durations = runs.map((run) => Math.round(run[wait]))
+      const median = durations.toSorted((a, b) => a - b)[RUN_COUNT >> 1]!
+      const name = `${wait === 'menu' ? 'add-menu' : wait}-${lineCount}-lines`
+      measurements.push(
+        { name: `${name}-first`, value: durations[0]!, unit: 'ms' },
+        { name: `${name}-median`, value: median, unit: 'ms' },
+      )
+    }
     await page.close()
   }
   return measurements

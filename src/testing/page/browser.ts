@@ -1,5 +1,6 @@
 // Installs jsdom, and the browser APIs that the page needs and jsdom lacks. There is no layout, CSS or
 // painting: a test of those is a journey.
+import type { ManifestReply, ManifestRequest } from '../../manifest/protocol'
 import 'fake-indexeddb/auto'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { builtinEnvironments } from 'vitest/runtime'
@@ -45,14 +46,19 @@ const synchronousStream = (convert: (bytes: Buffer) => Buffer) =>
     }
   }
 
+/** The receivers of the manifest workers' replies. A request's ID in this thread is its index here. */
+const receivers: ((reply: ManifestReply) => void)[] = []
+
 /** Runs the manifest worker's script in this thread, where its `self` is the window. */
 class ManifestWorker {
   onmessage: ((event: { readonly data: unknown }) => void) | undefined
 
-  async postMessage(request: unknown): Promise<void> {
+  async postMessage({ id, query }: ManifestRequest): Promise<void> {
     await import('../../ui/commands/manifest/manifest.worker')
-    self.postMessage = (data: unknown) => this.onmessage?.({ data })
-    self.onmessage?.(new MessageEvent('message', { data: request }))
+    const data = { id: receivers.length, query }
+    receivers.push((reply) => this.onmessage?.({ data: { ...reply, id } }))
+    self.postMessage = (reply: ManifestReply) => receivers[reply.id]?.(reply)
+    self.onmessage?.(new MessageEvent('message', { data }))
   }
 
   terminate(): void {

@@ -1,5 +1,6 @@
 // `npm run swarm`: runs a range of swarm seeds, and prints failures and the counts of rare events.
 import { statementKinds } from '../../explain/statements/statement'
+import { additionEvents, playSequence } from '../additions/play-sequence'
 import {
   cloudRareEvents,
   diagnosisRareEvents,
@@ -20,7 +21,7 @@ interface Profile {
   readonly expectedEvents: readonly string[]
   /** If set, the summary has these counts, and then all others by their size. */
   readonly outcomes?: readonly string[]
-  run(seed: number): SeedReport
+  run(seed: number): SeedReport | Promise<SeedReport>
 }
 
 const defaultProfile: Profile = { expectedEvents: rareEvents, run: (seed) => runSeed(seed) }
@@ -40,6 +41,7 @@ const profiles: readonly Profile[] = [
   { flag: '--narrator', expectedEvents: statementKinds, run: runNarratorSeed },
   { flag: '--mistakes', expectedEvents: [], run: runMistakes },
   { flag: '--mutants', expectedEvents: [], outcomes, run: runMutantsSeed },
+  { flag: '--additions', expectedEvents: additionEvents, run: playSequence },
 ]
 
 interface Options {
@@ -66,7 +68,7 @@ function summaryOf(profile: Profile, counts: ReadonlyMap<string, number>): Itera
   return new Set([...profile.outcomes, ...bySize])
 }
 
-function main(args: readonly string[]): number {
+async function main(args: readonly string[]): Promise<number> {
   const options = optionsOf(args)
   if (!options) {
     const flags = profiles.map(({ flag }) => flag).join(' | ')
@@ -80,7 +82,7 @@ function main(args: readonly string[]): number {
     const startedAt = performance.now()
     const elapsed = () => `${((performance.now() - startedAt) / 1000).toFixed(1)} s`
     try {
-      const report = run(seed)
+      const report = await run(seed)
       for (const [event, times] of report.counts)
         counts.set(event, (counts.get(event) ?? 0) + times)
       for (const line of report.findings ?? []) console.log(line)
@@ -104,4 +106,4 @@ function main(args: readonly string[]): number {
   return failed === 0 && options.seeds > 0 ? 0 : 1
 }
 
-process.exitCode = main(process.argv.slice(2))
+process.exitCode = await main(process.argv.slice(2))

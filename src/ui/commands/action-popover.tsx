@@ -12,12 +12,16 @@ import type { ActionSection, UiAction } from './action'
 /** On a phone, a menu begins this far from the window's left edge, wherever it was opened. */
 const SMALL_MARGIN = 8
 
+type Children = readonly MenuAction[] | (() => readonly MenuAction[])
+
+const listOf = (children: Children = []) => (typeof children === 'function' ? children() : children)
+
 export interface MenuAction extends UiAction {
   /** A section of a subject's menu, or a heading that is shown. */
   readonly section: ActionSection | { readonly heading: string }
   readonly danger?: boolean
-  /** The items of a submenu. */
-  readonly children?: readonly MenuAction[]
+  /** The items of a submenu, or a function that lists them when the submenu opens. */
+  readonly children?: Children
   /** Whether `run` shows another list in the same menu. */
   readonly staysOpen?: boolean
 }
@@ -67,7 +71,7 @@ export function ActionPopover({ label, actions, at, opensUp, onClose }: Props) {
 function StackedList({ label, actions, onClose }: ActionListProps) {
   const [path, setPath] = useState<readonly string[]>([])
   const opened = path.reduce<Partial<MenuAction> | undefined>(
-    (parent, id) => parent?.children?.find((child) => child.id === id),
+    (parent, id) => listOf(parent?.children).find((child) => child.id === id),
     { label, children: actions },
   )
   const back: MenuAction = {
@@ -78,7 +82,7 @@ function StackedList({ label, actions, onClose }: ActionListProps) {
     staysOpen: true,
     run: () => setPath(path.slice(0, -1)),
   }
-  const entries = (opened?.children ?? []).map(
+  const entries = listOf(opened?.children).map(
     (action): MenuAction =>
       action.children
         ? { ...action, staysOpen: true, run: () => setPath([...path, action.id]) }
@@ -117,13 +121,14 @@ const headingOf = ({ section }: MenuAction): string =>
 
 interface ActionListProps {
   readonly label: string
-  readonly actions: readonly MenuAction[]
+  readonly actions: Children
   readonly isSubmenu?: boolean
   onClose(): void
 }
 
 /** Renders actions as a menu, with a divider between sections. */
-function ActionList({ label, actions, isSubmenu = false, onClose }: ActionListProps) {
+function ActionList({ label, actions: children, isSubmenu = false, onClose }: ActionListProps) {
+  const actions = listOf(children)
   return (
     <Menu
       aria-label={label}

@@ -4,7 +4,7 @@ import { controller, passwordVariable, secret } from '../builders'
 import { blank, type Draft, type Entry, noted, plain } from '../draft'
 import { listening } from '../images'
 import type { Survey } from '../survey'
-import { namespaceOfFile, podSpecOf, workloadMetadata } from './new-workload'
+import { namespaceOfFile, workloadMetadata } from './new-workload'
 
 function draftDatabase(survey: Survey, name: string): Draft {
   const { image = name, port, login, requires = {} } = productNamed(name)
@@ -22,7 +22,7 @@ function draftDatabase(survey: Survey, name: string): Draft {
   })
   const env = variable ? [...required, database] : required
   const container = { name, image, ports: listening(port), env: env.length > 0 ? env : undefined }
-  const deployment = controller('Deployment', metadata, { podSpec: podSpecOf(survey, container) })
+  const deployment = controller('Deployment', metadata, { podSpec: { containers: [container] } })
   return {
     objects: [
       ...required.map(() => noted('The password that the database needs', secret(password))),

@@ -1,12 +1,11 @@
-// What all new workloads share: their namespace, a free name, and what the namespace demands.
+// What all new workloads share: their namespace, and a free name.
 
-import type { LimitRange, ResourceQuota, Service } from '../../../api/generated/core-v1'
+import type { Service } from '../../../api/generated/core-v1'
 import { typeOf } from '../../../explain/references/object-type'
 import { predictLabels, WORKLOAD_TYPES } from '../../../explain/references/pod-template'
 import type { Metadata } from '../builders'
 import { type Entry, firstFree, noted, plain } from '../draft'
 import type { Survey } from '../survey'
-import { usualResources } from '../workload/resources'
 
 /** The last Namespace of the file, or else the namespace of its last object. */
 export function namespaceOfFile({ app }: Survey): string {
@@ -32,22 +31,6 @@ export function workloadMetadata(survey: Survey, base: string): Metadata {
   )
 }
 
-/** A quota refuses a pod without resources, and a LimitRange's default may be too small for it. */
-export function podSpecOf(survey: Survey, container: object): object {
-  const namespace = namespaceOfFile(survey)
-  const limited = [
-    ...survey.all<ResourceQuota>('ResourceQuota', namespace).map(({ spec }) => spec?.hard),
-    ...survey
-      .all<LimitRange>('LimitRange', namespace)
-      .flatMap(({ spec }) => spec?.limits?.map((limit) => limit.default) ?? []),
-  ]
-  const isLimited = limited.some((one) => /cpu|memory/.test(Object.keys(one ?? {}).join()))
-  const resources = isLimited
-    ? noted('This namespace limits CPU and memory', usualResources(plain(container)))
-    : undefined
-  return { containers: [{ ...container, resources }] }
-}
-
 interface Description extends Pick<Entry, 'id' | 'label' | 'term' | 'submenu'> {
   /** The workload's name. By default, the id. */
   readonly name?: string
@@ -67,6 +50,6 @@ export const workloadAddition =
     draft() {
       const metadata = workloadMetadata(survey, name ?? entry.id)
       const summary = `the ${entry.term} ${plain(metadata.name)}`
-      return { objects: [noted(note, build(metadata, podSpecOf(survey, container)))], summary }
+      return { objects: [noted(note, build(metadata, { containers: [container] }))], summary }
     },
   })

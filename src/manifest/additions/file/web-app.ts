@@ -3,13 +3,13 @@ import { controller } from '../builders'
 import { blank, type Draft, type Entry, noted, plain, unknown } from '../draft'
 import { databaseWarning, listening, neededLabel, nginx } from '../images'
 import type { Survey } from '../survey'
-import { podSpecOf, workloadMetadata } from './new-workload'
+import { workloadMetadata } from './new-workload'
 
 export function webApps(survey: Survey): readonly Entry[] {
   const draft = (base: string, container: object): Draft => {
     const metadata = workloadMetadata(survey, base)
     const replicas = noted('How many pods run', blank(1))
-    const podSpec = podSpecOf(survey, container)
+    const podSpec = { containers: [container] }
     const deployment = controller('Deployment', metadata, { replicas, podSpec })
     return {
       objects: [noted('Keeps your web app running', deployment)],

@@ -3,18 +3,9 @@ import type { Ingress } from '../../../api/generated/networking-v1'
 import { isOtherProtocol } from '../../../lab/calls/protocol-ports'
 import { ingress } from '../builders'
 import { type Entry, firstFree, noted } from '../draft'
-import { admit, ingressController } from '../policies'
+import { defaultIngressClass } from '../ingress-controller'
 import type { Survey } from '../survey'
 import { needsDatabase } from '../workload/edit-workload'
-
-const defaultAnnotation = 'ingressclass.kubernetes.io/is-default-class'
-
-/** Without a class, it is that of the controller that the page offers to install. */
-function classNameOf(survey: Survey): string {
-  const classes = survey.all('IngressClass')
-  const usual = classes.find(({ metadata }) => metadata.annotations?.[defaultAnnotation] === 'true')
-  return (usual ?? classes[0])?.metadata.name ?? 'nginx'
-}
 
 export function ingressPath(survey: Survey, service: Service, index: number): Entry {
   const { name, namespace = '' } = service.metadata
@@ -36,15 +27,13 @@ export function ingressPath(survey: Survey, service: Service, index: number): En
     draft() {
       const rules = survey.all<Ingress>('Ingress').flatMap(({ spec }) => spec?.rules ?? [])
       const host = `${firstFree(name, (one) => rules.some(({ host }) => host === `${one}.test`))}.test`
-      const route = { className: classNameOf(survey), host, service: name, port }
+      const route = { className: defaultIngressClass(survey), host, service: name, port }
       const added = ingress(survey.metadata(name, ['Ingress'], namespace), route)
-      const { fields, warnings } = admit(survey, backends, ingressController)
       return {
-        fields,
         objects: [noted('Lets visitors in from outside the cluster', added)],
         after: index,
         summary: `an Ingress to ${name}`,
-        warnings: [...warnings, ...backends.map((one) => needsDatabase(survey, one))],
+        warnings: backends.map((one) => needsDatabase(survey, one)),
       }
     },
   }

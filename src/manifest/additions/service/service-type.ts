@@ -1,7 +1,7 @@
 // The ways in that are a Service's own type.
 import type { Service } from '../../../api/generated/core-v1'
 import { type Entry, noted } from '../draft'
-import { blockingPolicy } from '../policies'
+import { connectionsThrough, evaluate } from '../policies'
 import type { Survey } from '../survey'
 
 const types = [
@@ -19,7 +19,10 @@ function refusalOf(survey: Survey, service: Service, wanted: string): string | u
   if (type === wanted || type === 'LoadBalancer') return 'It has one already'
   if (type === 'ExternalName') return 'It is only another name'
   if (clusterIP === 'None') return 'A headless Service has no address'
-  const [policy] = survey.workloadsOf(service).flatMap((one) => blockingPolicy(survey, one) ?? [])
+  const verdicts = connectionsThrough(survey, service, { from: undefined }).map((visit) =>
+    evaluate(survey, visit, 'ingress'),
+  )
+  const [policy] = verdicts.some(({ isAllowed }) => isAllowed) ? [] : (verdicts[0]?.policies ?? [])
   return policy && `The policy ${policy.metadata.name} keeps visitors out`
 }
 

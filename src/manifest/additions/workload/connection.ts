@@ -3,7 +3,6 @@ import { variablesOf } from '../../../lab/calls/settings'
 import { webImageOf, webServerOf } from '../../../lab/calls/web-servers'
 import { append, blank, type Draft, type Entry, firstFree, noted, plain } from '../draft'
 import { neededLabel } from '../images'
-import { admit } from '../policies'
 import type { Survey } from '../survey'
 import type { Workload } from '../workload'
 import { newService } from './address'
@@ -63,12 +62,9 @@ function draftConnection(survey: Survey, caller: Workload, callee: Workload): Dr
   const own = new Set(caller.main.env?.map((one) => one.name))
   const added = variables.filter((one) => !own.has(plain<{ name: string }>(one).name))
   const edits = append([...caller.mainPath, 'env'], caller.main.env, ...added)
-  const policy = admit(survey, [callee], caller)
   const noun = `a connection from ${caller.name}`
-  const draft = editWorkload(survey, caller, { noun, edits, warnings: policy.warnings })
   return {
-    ...draft,
-    fields: [...(draft.fields ?? []), ...policy.fields],
+    ...editWorkload(survey, caller, { noun, edits }),
     objects: object ? [object] : [],
     beginsWithFields: true,
     after: callee.index ?? caller.index,
@@ -84,7 +80,7 @@ function upstreamOf(survey: Survey, workload: Workload): ReadonlySet<Workload> {
 }
 
 function refusalOf(survey: Survey, caller: Workload, callee: Workload): string | false {
-  if (survey.callersOf(callee).includes(caller)) return 'It is connected already'
+  if (survey.calls(caller, callee)) return 'It is connected already'
   if (Object.keys(callee.selector).length === 0) return `Add an address to ${callee.name} first`
   if (needsDatabase(survey, callee)) return `${callee.name} needs its database first`
   const login = loginOf(survey, callee)

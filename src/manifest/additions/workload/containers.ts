@@ -9,7 +9,10 @@ import { resourcesLike } from './resources'
 
 const unprivilegedUser = 1000
 
-/** A rule that demands resources or a security context of the main container demands them of all. */
+/**
+ * An autoscaler needs the requests of all containers, and a rule that demands a security context of the
+ * main container demands it of all.
+ */
 function containerBeside({ spec, main }: Workload, base: string, script: string) {
   const name = firstFree(base, (free) => containersOf(spec).some((one) => one.name === free))
   const { runAsNonRoot, runAsUser } = { ...spec.securityContext, ...main.securityContext }

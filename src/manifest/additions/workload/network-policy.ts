@@ -1,19 +1,28 @@
+import type { Service } from '../../../api/generated/core-v1'
+import type { Ingress } from '../../../api/generated/networking-v1'
 import { object } from '../builders'
 import { type Entry, noted } from '../draft'
-import { ingressController, peerItem, policiesOf } from '../policies'
+import { ingressControllerOf } from '../ingress-controller'
+import { evaluate, type Peer, peerItem, selectsByLabel } from '../policies'
 import type { Survey } from '../survey'
 import type { Workload } from '../workload'
 import { editWorkload, labelPods, sharedLabels } from './edit-workload'
 
+/** Returns the controller of each Ingress that leads to a Service. An unknown one is undefined. */
+const controllersOf = (survey: Survey, service: Service): readonly (Peer | undefined)[] =>
+  survey.referrers('Ingress', service).map((one) => ingressControllerOf(survey, one as Ingress))
+
 function refusalOf(survey: Survey, workload: Workload): string | false {
-  const existing = policiesOf(survey, workload).find(({ spec }) => spec?.podSelector?.matchLabels)
+  const anyCall = { from: undefined, to: workload, port: 0, protocol: 'TCP' }
+  const existing = evaluate(survey, anyCall, 'ingress').policies.find(selectsByLabel)
   if (existing) return `It has the policy ${existing.metadata.name}`
   const open = survey
     .servicesOf(workload)
     .find(
       (one) =>
         /NodePort|LoadBalancer/.test(one.spec?.type ?? '') ||
-        survey.referrers('HTTPRoute', one).length > 0,
+        survey.referrers('HTTPRoute', one).length > 0 ||
+        controllersOf(survey, one).includes(undefined),
     )
   return open
     ? `It would block the visitors of ${open.metadata.name}`
@@ -22,12 +31,14 @@ function refusalOf(survey: Survey, workload: Workload): string | false {
 
 /** Admits those that call it today, or else its namespace. */
 function rulesOf(survey: Survey, workload: Workload): readonly object[] {
-  const hasIngress = survey
+  const controllers = survey
     .servicesOf(workload)
-    .some((one) => survey.referrers('Ingress', one).length > 0)
+    .flatMap((service) => controllersOf(survey, service))
+    .filter((peer) => peer !== undefined)
+    .filter((peer, at, all) => all.findIndex((one) => one.namespace === peer.namespace) === at)
   // The pods of a StatefulSet often call each other.
   const own = workload.kind === 'StatefulSet' ? [workload] : []
-  const callers = [...survey.callersOf(workload), ...(hasIngress ? [ingressController] : [])]
+  const callers = [...survey.callersOf(workload), ...controllers]
   if (callers.length === 0)
     return [noted('Lets the pods of this namespace call', { from: [{ podSelector: {} }] })]
   return [...callers, ...own].map((peer) =>

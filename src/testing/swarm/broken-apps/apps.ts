@@ -56,8 +56,11 @@ function isSuitable(yaml: string): boolean {
   return /\bimage:/.test(yaml) && !hasHostlessIngress && !shared.some((one) => one.test(yaml))
 }
 
-export const galleryApps: readonly App[] = filesIn('../../../lessons/examples/topics', '.md')
-  .map(({ name, text }) => ({ name, yaml: summarizeExample(text).yaml }))
+export const galleryManifests = filesIn('../../../lessons/examples/topics', '.md').map(
+  ({ name, text }) => ({ name, yaml: summarizeExample(text).yaml }),
+)
+
+export const galleryApps: readonly App[] = galleryManifests
   .filter(({ yaml }) => isSuitable(yaml))
   .map(({ name, yaml }) => ({
     name: `gallery/${name}`,

@@ -1,4 +1,5 @@
 import type { ProviderName } from '../../../lab/spec/spec'
+import type { App, Plan } from '../../../manifest/additions/addition'
 import { loadSchema } from '../../../manifest/parse/kubernetes-schema'
 import type { ParsedManifest, TextRange } from '../../../manifest/parse/parse-manifest'
 import type {
@@ -9,6 +10,7 @@ import type {
   ManifestRequest,
   ManifestResults,
   ReviewedDocument,
+  TriedPlan,
   WriteRequest,
   WriteResult,
 } from '../../../manifest/protocol'
@@ -67,6 +69,11 @@ export class ManifestClient {
     const schema = this.#hasSchema ? undefined : loaded
     this.#hasSchema = true
     return (await this.#send<'review'>({ type: 'review', text, schema })) ?? []
+  }
+
+  /** Tries an addition with the API server's rules. Undefined if the worker fails. */
+  tryPlan(app: App, plan: Plan): Promise<TriedPlan | undefined> {
+    return this.#send<'try'>({ type: 'try', app, plan })
   }
 
   /** Writes a plan into a text. */

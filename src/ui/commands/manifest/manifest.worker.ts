@@ -15,7 +15,9 @@ import { writePlan } from '../../../manifest/write/write-plan'
 let manifest: Manifest | undefined
 let review: ReturnType<typeof textReviewer> | undefined
 
-function handleQuery(query: ManifestQuery): ManifestResults[ManifestQuery['type']] {
+type Result = ManifestResults[ManifestQuery['type']]
+
+function handleQuery(query: ManifestQuery): Result | Promise<Result> {
   switch (query.type) {
     case 'parse':
       manifest = parseManifest(query.text)
@@ -34,6 +36,11 @@ function handleQuery(query: ManifestQuery): ManifestResults[ManifestQuery['type'
     case 'review':
       if (query.schema) review = textReviewer(query.schema)
       return review?.(query.text)
+    case 'try':
+      // The API server's rules are large, and the other queries don't wait for them.
+      return import('../../../manifest/trial/try-plan').then(({ tryPlan }) =>
+        tryPlan(query.app, query.plan),
+      )
     case 'write':
       return writePlan(query.request)
     case 'yaml':
@@ -41,8 +48,13 @@ function handleQuery(query: ManifestQuery): ManifestResults[ManifestQuery['type'
   }
 }
 
-self.onmessage = (event: MessageEvent<ManifestRequest>) => {
+self.onmessage = async (event: MessageEvent<ManifestRequest>) => {
   const { id, query } = event.data
-  const reply: ManifestReply = { id, result: handleQuery(query) }
-  self.postMessage(reply)
+  try {
+    const reply: ManifestReply = { id, result: await handleQuery(query) }
+    self.postMessage(reply)
+  } catch (error) {
+    // Unlike a rejected promise, this reaches the client's `onerror`.
+    reportError(error)
+  }
 }

@@ -13,7 +13,13 @@ import { shownEditorStore } from '../shown-editor'
 import { activeTab, tabsStore } from '../tabs/tabs'
 import { actionsOf, cursorActions } from './menu-actions'
 import { appOf, type ReadFile, readFile } from './read-file'
-import { checkParses, showLinesToCopy, startWriting, writeAddition } from './write-addition'
+import {
+  acceptedPlan,
+  checkParses,
+  showLinesToCopy,
+  startWriting,
+  writeAddition,
+} from './write-addition'
 
 const close = ({ page }: Session) => addMenuStore(page).setState({ request: undefined })
 
@@ -47,11 +53,12 @@ export default function AddMenu({ request }: { readonly request: AddMenuRequest 
   )
 }
 
-/** The worker's first write is several times slower, so it happens while the user reads the menu. */
+/** The worker loads the API server's rules and runs its code once while the user reads the menu. */
 function warmUpWriter(session: Session, file: ReadFile): void {
-  const [first] = offersFor(file.app)
-  // The real write reports a worker that can't start.
-  if (first) startWriting(session, file, first.plan()).writing.catch(() => {})
+  const plan = offersFor(file.app)[0]!.plan()
+  const trying = queueOf(session.page).client.tryPlan(file.app, plan)
+  // The real addition reports a worker that can't start.
+  Promise.all([trying, startWriting(session, file, plan).writing]).catch(() => {})
 }
 
 /** Returns no actions if the file can't be read. A notice then says why. */
@@ -87,8 +94,9 @@ async function actionsAtCard(session: Session, id: string): Promise<readonly Men
     notify(page, 'No open tab has the manifest of this object. Choose Edit YAML instead.', 'bad')
     return []
   }
-  const offers = offersFor(appOf(session, { file: objects, otherFiles: [] }), target)
-  return actionsOf(offers, section, (offer) => {
-    void showLinesToCopy(session, offer.plan(), { objects, reason: 'missing' })
+  const app = appOf(session, { file: objects, otherFiles: [] })
+  return actionsOf(offersFor(app, target), section, async (offer) => {
+    const plan = await acceptedPlan(session, app, offer)
+    if (plan) await showLinesToCopy(session, plan, { objects, reason: 'missing' })
   })
 }

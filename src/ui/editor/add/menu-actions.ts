@@ -2,7 +2,7 @@
 
 import { referencesOf } from '../../../explain/references/references'
 import type { Offer } from '../../../manifest/additions/addition'
-import { offersFor } from '../../../manifest/additions/offers'
+import { hasOffers, offersFor } from '../../../manifest/additions/offers'
 import { groupBy } from '../../../std/group-by'
 import type { MenuAction } from '../../commands/action-popover'
 import type { ReadFile } from './read-file'
@@ -15,11 +15,12 @@ const OTHER_OBJECTS_MAX = 3
 /** Beside an object's additions, only this many of the file's have a row of their own. */
 const FILE_ROWS_MAX = 2
 
-const submenuOf = (label: string, section: Section, children: readonly MenuAction[]) => ({
+/** `list` runs when the submenu opens, because a large file has additions for hundreds of objects. */
+const submenuOf = (label: string, section: Section, list: () => readonly MenuAction[]) => ({
   id: `submenu ${label}`,
   label,
   section,
-  children: children.map((child): MenuAction => ({ ...child, section: 'more' })),
+  children: () => list().map((child): MenuAction => ({ ...child, section: 'more' })),
   run() {},
 })
 
@@ -33,7 +34,7 @@ export function actionsOf(offers: readonly Offer[], section: Section, run: Run):
     run: () => run(offer),
   })
   return [...groupBy(offers, (offer) => offer.submenu ?? offer)].map(([key, members]) =>
-    typeof key === 'string' ? submenuOf(key, section, members.map(toAction)) : toAction(key),
+    typeof key === 'string' ? submenuOf(key, section, () => members.map(toAction)) : toAction(key),
   )
 }
 
@@ -48,10 +49,9 @@ function targetAt({ app, drafts }: ReadFile, line: number): number | undefined {
     [...referencesOf(app.file[index]!)].some(
       (one) => 'type' in one && one.type === kind && one.name === metadata?.name,
     )
-  const all = [...app.file.keys()]
-  const hasOffers = (index: number) => offersFor(app, index).length > 0
-  if (hasOffers(own)) return own
-  return [...all.filter(usesOwn), ...all.slice(0, own).reverse(), ...all].find(hasOffers)
+  const targets = [...app.file.keys()].filter((index) => hasOffers(app.file[index]!))
+  if (targets.includes(own)) return own
+  return targets.find(usesOwn) ?? targets.findLast((index) => index < own) ?? targets[0]
 }
 
 /** The additions for the object at the cursor, then for the file's other objects, then new objects. */
@@ -63,17 +63,17 @@ export function cursorActions(file: ReadFile, line: number, run: Run): readonly 
   if (target === undefined) return forFile
   const titleOf = (index: number) => `${app.file[index]!.kind} ${app.file[index]!.metadata.name}`
   const otherSection = { heading: 'Add to another object' }
-  const others = app.file.flatMap((_, index) => {
-    const actions = index === target ? [] : actionsOf(offersFor(app, index), 'more', run)
-    const submenu = submenuOf(titleOf(index), otherSection, actions)
-    return actions.length > 0 ? { ...submenu, id: `object ${index}` } : []
+  const others = app.file.flatMap((object, index) => {
+    if (index === target || !hasOffers(object)) return []
+    const list = () => actionsOf(offersFor(app, index), 'more', run)
+    return { ...submenuOf(titleOf(index), otherSection, list), id: `object ${index}` }
   })
   return [
     ...actionsOf(offersFor(app, target), { heading: `Add to ${titleOf(target)}` }, run),
     ...(others.length > OTHER_OBJECTS_MAX
-      ? [submenuOf('Choose the object', otherSection, others)]
+      ? [submenuOf('Choose the object', otherSection, () => others)]
       : others),
     ...forFile.slice(0, FILE_ROWS_MAX),
-    submenuOf('Other objects', fileSection, forFile.slice(FILE_ROWS_MAX)),
+    submenuOf('Other objects', fileSection, () => forFile.slice(FILE_ROWS_MAX)),
   ]
 }

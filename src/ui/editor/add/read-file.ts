@@ -97,9 +97,10 @@ function draftsInUse(session: Session, tab: Tab, drafts: readonly Draft[]): read
 
 export function appOf(session: Session, files: Pick<App, 'file' | 'otherFiles'>): App {
   const isRead = ({ kind = '' }: KubeObject) => LIVE_KINDS.includes(kind)
+  const nodes = session.cluster.nodes.all().map((node) => ({ ...node, kind: 'Node' }))
   return {
     ...files,
-    live: graphOf(session).objects.get().filter(isRead),
+    live: [...graphOf(session).objects.get().filter(isRead), ...nodes],
     defaultNamespace: kubectlNamespace(session),
     hasRemedies: hasRemedies(session),
   }

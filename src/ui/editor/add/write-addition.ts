@@ -1,7 +1,7 @@
 // Writes an addition into its tab, as one step of the editor's undo and of the page's.
 
 import type { KubeObject } from '../../../api/object'
-import type { Offer, Plan } from '../../../manifest/additions/addition'
+import type { App, Offer, Plan } from '../../../manifest/additions/addition'
 import { groupBy } from '../../../std/group-by'
 import { setDialog } from '../../commands/dialog-state'
 import { notifyDone } from '../../commands/undo-history'
@@ -28,6 +28,22 @@ export function checkParses(session: Session, { name, error }: ReadFile): boolea
   notify(session.page, `${advice} ${error.message}`, 'bad')
   if (line) void showFile(session, name).then((editor) => editor?.goTo(rangeOfLine(line)))
   return false
+}
+
+/** Returns the offer's plan as the cluster would accept it. If there is none, a notice says why. */
+export async function acceptedPlan(
+  { page }: Session,
+  app: App,
+  offer: Offer,
+): Promise<Plan | undefined> {
+  const plan = offer.plan()
+  const tried = await queueOf(page).client.tryPlan(app, plan)
+  if (tried && 'plan' in tried) return tried.plan
+  const reason = tried
+    ? `The cluster would refuse it: ${tried.refusal}`
+    : "Kubarium couldn't check it in time. Try again."
+  notify(page, `Didn't add ${plan.summary}. ${reason}`, 'bad')
+  return undefined
 }
 
 /** Shows what to write by hand, where the manifest can't be edited. */
@@ -61,10 +77,12 @@ export function writeAddition(
   const { page } = session
   loadScheduleOf(page).hurry('editor')
   if (!checkParses(session, file)) return Promise.resolve()
-  const plan = offer.plan()
-  // The worker writes while the page closes the menu.
-  const { places, writing } = startWriting(session, file, plan)
+  // The worker tries the addition while the page closes the menu.
+  const trying = acceptedPlan(session, file.app, offer)
   return enqueue(page, async () => {
+    const plan = await trying
+    if (!plan) return
+    const { places, writing } = startWriting(session, file, plan)
     const written = await writing
     if (!written || 'advice' in written)
       return showLinesToCopy(session, plan, { objects: file.app.file, reason: written ?? 'shared' })

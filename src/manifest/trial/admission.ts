@@ -1,0 +1,147 @@
+// Runs an object, and the pods and claims that its controller would create, through the API server's
+// own decoding, defaults, validation, LimitRanger and Pod Security admission.
+import type { DaemonSet, StatefulSet } from '../../api/generated/apps-v1'
+import type { CronJob, Job } from '../../api/generated/batch-v1'
+import type {
+  LimitRange,
+  Node,
+  PersistentVolumeClaim,
+  Pod,
+  Service,
+} from '../../api/generated/core-v1'
+import {
+  claimLimitViolations,
+  podLimitViolations,
+  withLimitDefaults,
+} from '../../api/kinds/admission/plugins/limit-ranger'
+import {
+  formatLevel,
+  formatViolations,
+  securityPolicyOf,
+  securityViolations,
+} from '../../api/kinds/admission/plugins/pod-security/policy'
+import { decodeAs, strategyOfResource } from '../../api/kinds/custom-kind'
+import { podStrategy } from '../../api/kinds/pod/strategy'
+import { syncClusterIPs } from '../../api/kinds/service/strategy'
+import { daemonSpec, placement } from '../../api/machinery/daemon-placement'
+import { fieldErrorText } from '../../api/machinery/field'
+import type { KubeObject, ResourceRef } from '../../api/object'
+import * as resources from '../../api/resources'
+import { typeOf } from '../../explain/references/object-type'
+import type { Survey } from '../additions/survey'
+import { withClaimTemplates, workloadOf } from '../additions/workload'
+
+/** A trial counts at most this many pods of one workload. */
+const REPLICAS_MAX = 500
+
+/** The object itself, or `count` equal pods or claims of a workload, as the API server stores them. */
+export interface Admitted {
+  readonly ref: ResourceRef
+  readonly object: KubeObject
+  readonly count: number
+  /** Why the API server would refuse it, apart from quotas. Empty if it passes. */
+  readonly reasons: readonly string[]
+}
+
+const refsByKind = new Map(Object.values<ResourceRef>(resources).map((ref) => [ref.kind, ref]))
+
+/** The first step of a Service's allocation, without which a headless Service is invalid. */
+function withClusterIPs(object: KubeObject): KubeObject {
+  if (typeOf(object) !== 'Service') return object
+  return { ...object, spec: syncClusterIPs((object as Service).spec, undefined) } as Service
+}
+
+/** Undefined for a custom kind. An object that can't be decoded counts 0 times, and has that reason. */
+function admitAlone(manifest: KubeObject): Admitted | undefined {
+  const ref = refsByKind.get(typeOf(manifest))
+  if (!ref) return undefined
+  const decoded = decodeAs(ref, { body: manifest })
+  if (!decoded.ok)
+    return { ref, object: manifest, count: 0, reasons: [decoded.status.message ?? ''] }
+  const strategy = strategyOfResource(ref)
+  const object = strategy.defaults(decoded.object)
+  const errors = strategy.validate(withClusterIPs(strategy.prepareForCreate(object)))
+  return { ref, object, count: 1, reasons: errors.map(fieldErrorText) }
+}
+
+/** Returns a namespace's objects of one type with their defaults, apart from the invalid ones. */
+export function validObjects<T extends KubeObject>(
+  survey: Survey,
+  type: string,
+  namespace: string,
+): readonly T[] {
+  return survey
+    .all(type, namespace)
+    .map(admitAlone)
+    .flatMap((one) => (one?.reasons.length === 0 ? [one.object as T] : []))
+}
+
+function replicasOf(survey: Survey, object: KubeObject): number {
+  switch (object.kind) {
+    case 'DaemonSet': {
+      const spec = daemonSpec(object as DaemonSet)
+      return survey.all<Node>('Node').filter((node) => placement(spec, node).shouldRun).length
+    }
+    case 'CronJob':
+      return (object as CronJob).spec.jobTemplate?.spec?.parallelism ?? 1
+    case 'Job':
+      return (object as Job).spec.parallelism ?? 1
+    default:
+      return (object as StatefulSet).spec.replicas ?? 1
+  }
+}
+
+/** The admission of one namespace. */
+export class Admission {
+  readonly #survey: Survey
+  readonly namespace: string
+  readonly ranges: readonly LimitRange[]
+
+  constructor(survey: Survey, namespace: string) {
+    this.#survey = survey
+    this.namespace = namespace
+    this.ranges = validObjects(survey, 'LimitRange', namespace)
+  }
+
+  /** Returns the object, and then the claims and the pods that its controller would create. */
+  admit(manifest: KubeObject): readonly Admitted[] {
+    const own = admitAlone(manifest)
+    if (!own || own.count === 0) return own ? [own] : []
+    const { ref, object } = own
+    if (ref === resources.PERSISTENTVOLUMECLAIMS) return [this.#admitClaim(own)]
+    const workload = workloadOf(object)
+    if (!workload) return [own]
+    const { name, namespace, labels } = workload
+    const count = Math.min(Math.max(0, replicasOf(this.#survey, object)), REPLICAS_MAX)
+    const template = { metadata: { name, namespace, labels }, spec: withClaimTemplates(workload) }
+    const pods = this.#admitPods(template as Pod, count)
+    if (ref === resources.PODS) return [pods]
+    const claims = ((object as StatefulSet).spec.volumeClaimTemplates ?? []).map((claim) =>
+      this.#admitClaim({
+        ref: resources.PERSISTENTVOLUMECLAIMS,
+        object: claim as PersistentVolumeClaim,
+        count,
+        reasons: [],
+      }),
+    )
+    return [own, ...claims, pods]
+  }
+
+  #admitClaim(claim: Admitted): Admitted {
+    const violations = claimLimitViolations(claim.object as PersistentVolumeClaim, this.ranges)
+    return violations ? { ...claim, reasons: [...claim.reasons, violations] } : claim
+  }
+
+  #admitPods(template: Pod, count: number): Admitted {
+    const object = withLimitDefaults(podStrategy.defaults(template), this.ranges)
+    const labels = this.#survey.find('Namespace', this.namespace)?.metadata.labels
+    const { enforce } = securityPolicyOf(labels)
+    const insecure = formatViolations(securityViolations(enforce, object))
+    const reasons = [
+      ...podStrategy.validate(object).map(fieldErrorText),
+      podLimitViolations(object, this.ranges),
+      insecure && `violates PodSecurity "${formatLevel(enforce)}": ${insecure}`,
+    ]
+    return { ref: resources.PODS, object, count, reasons: reasons.flatMap((one) => one || []) }
+  }
+}

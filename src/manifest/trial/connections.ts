@@ -1,0 +1,114 @@
+// Finds the calls that a plan adds or cuts off and that a NetworkPolicy would block. Each gets a new
+// rule if the file has a policy for just those pods, and a warning otherwise.
+import type { Service } from '../../api/generated/core-v1'
+import type { Ingress, NetworkPolicy } from '../../api/generated/networking-v1'
+import type { Direction } from '../../api/machinery/network-policies'
+import { keyOf } from '../../api/object'
+import type { App, Plan } from '../additions/addition'
+import { append } from '../additions/draft'
+import { ingressControllerOf } from '../additions/ingress-controller'
+import {
+  type Connection,
+  connectionsThrough,
+  evaluate,
+  type Peer,
+  peerItem,
+  selectsByLabel,
+} from '../additions/policies'
+import { Survey } from '../additions/survey'
+import { applyPlan, withAdjustment, withWarnings } from './edit-plan'
+
+const directions: readonly Direction[] = ['ingress', 'egress']
+const dnsLabels = { 'k8s-app': 'kube-dns' }
+const dns: Peer = { name: 'DNS', namespace: 'kube-system', labels: dnsLabels, selector: dnsLabels }
+
+/** A call to a Service, with the connections that it needs. */
+interface Call {
+  readonly service: Service
+  readonly connections: readonly Connection[]
+}
+
+/** Yields the calls that the workloads' configuration names, and those of the Ingresses. */
+function* callsOf(survey: Survey): Generator<Call> {
+  for (const from of survey.workloads) {
+    for (const { service, port } of survey.callsOf(from)) {
+      const lookup = { from, to: dns, port: 53, protocol: 'UDP' }
+      yield {
+        service,
+        connections: [...connectionsThrough(survey, service, { from, port }), lookup],
+      }
+    }
+  }
+  for (const ingress of survey.all<Ingress>('Ingress')) {
+    const from = ingressControllerOf(survey, ingress)
+    for (const { backend } of ingress.spec?.rules?.flatMap(({ http }) => http?.paths ?? []) ?? []) {
+      const { name = '', port } = backend?.service ?? {}
+      const service = survey.find<Service>('Service', name, ingress.metadata.namespace)
+      if (!service) continue
+      yield {
+        service,
+        connections: connectionsThrough(survey, service, { from, port: port?.number }),
+      }
+    }
+  }
+}
+
+/** Returns the ends of the app's connections at which a policy drops them, each by an ID. */
+function blockedEnds(survey: Survey) {
+  const blocked = new Map<string, { connection: Connection; direction: Direction }>()
+  if (survey.all('NetworkPolicy').length === 0) return blocked
+  for (const { service, connections } of callsOf(survey)) {
+    for (const connection of connections) {
+      const { from, to, port } = connection
+      const id = [from?.namespace, from?.name, keyOf(service), to.name, port].join(' ')
+      for (const direction of directions) {
+        if (!evaluate(survey, connection, direction).isAllowed)
+          blocked.set(`${id} ${direction}`, { connection, direction })
+      }
+    }
+  }
+  return blocked
+}
+
+/** Returns a rule that allows a connection, and its note. */
+function ruleFor({ to, port, protocol }: Connection, from: Peer, direction: Direction) {
+  if (direction === 'ingress') {
+    const rule = { from: [peerItem(from, to.namespace)] }
+    return { rule, text: `Lets ${from.name} call these pods` }
+  }
+  // A long answer of DNS comes over TCP.
+  const protocols = to === dns ? ['UDP', 'TCP'] : [protocol]
+  const ports = protocols.map((one) => ({ port, protocol: one }))
+  const rule = { to: [peerItem(to, from.namespace)], ports }
+  return { rule, text: `Lets these pods call ${to.name}` }
+}
+
+function warningOf({ from, to }: Connection, { metadata }: NetworkPolicy): string {
+  const calls = from
+    ? `blocks the calls from ${from.name} to ${to.name}`
+    : `may block the ingress controller's calls to ${to.name}`
+  return `The NetworkPolicy ${metadata.name} ${calls}.`
+}
+
+export function allowNewConnections(app: App, original: Plan): Plan {
+  const blockedBefore = blockedEnds(new Survey(app))
+  let plan = original
+  for (const [id, { connection, direction }] of blockedEnds(new Survey(applyPlan(app, plan)))) {
+    if (blockedBefore.has(id)) continue
+    // A rule for an earlier connection may have allowed this one too.
+    const survey = new Survey(applyPlan(app, plan))
+    const { policies, isAllowed } = evaluate(survey, connection, direction)
+    if (isAllowed) continue
+    const policy = policies.find((one) => selectsByLabel(one) && survey.app.file.includes(one))
+    if (!policy || !connection.from) {
+      plan = withWarnings(plan, [warningOf(connection, policies[0]!)])
+      continue
+    }
+    const { rule, text } = ruleFor(connection, connection.from, direction)
+    const rules = policy.spec[direction]
+    const [edit] = append(['spec', direction], rules, rule)
+    const note = { text, path: ['spec', direction, rules?.length ?? 0] }
+    plan = withAdjustment(app, plan, { ...edit!, object: survey.app.file.indexOf(policy), note })
+  }
+  return plan
+}
