@@ -27,7 +27,9 @@ export function dryRunFaults(c: Scenario, text: string): readonly string[] {
       body: object,
     })
     if (result.ok || /AlreadyExists|NotFound/.test(result.error.reason ?? '')) return []
-    const causes = result.error.details?.causes ?? [{ field: '', reason: result.error.reason }]
+    const causes = result.error.status?.details?.causes ?? [
+      { field: '', reason: result.error.reason },
+    ]
     return causes.map(({ field, reason }) => `${ref.kind} ${name}: ${field} ${reason}`)
   })
 }

@@ -6,7 +6,7 @@ import type { Ingress } from '../../api/generated/networking-v1'
 import { type KubeObject, keyOf } from '../../api/object'
 import { INGRESSES, JOBS } from '../../api/resources'
 import { newClusterDefaults } from '../../lab/spec/spec'
-import type { App, Offer, Plan } from '../../manifest/additions/addition'
+import type { App, Plan } from '../../manifest/additions/addition'
 import { offersFor } from '../../manifest/additions/offers'
 import { tryPlan } from '../../manifest/trial/try-plan'
 import { type Random, randomStream } from '../../sim/random'
@@ -49,12 +49,15 @@ export const additionEvents = [
 const textOf = (objects: readonly KubeObject[]): string =>
   objects.map((object) => stringify(object, { aliasDuplicateObjects: false })).join('---\n')
 
-function choose(random: Random, app: App): { offer: Offer; target: KubeObject | undefined } {
+/** Chooses an enabled offer, with the ID `wanted` if there is one. */
+function choose(random: Random, app: App, wanted: string | undefined) {
   const choicesFor = (at?: number) =>
     offersFor(app, at)
       .filter(({ disabled }) => !disabled)
       .map((offer) => ({ offer, target: app.file[at ?? -1] }))
   const toObjects = [...app.file.keys()].flatMap(choicesFor)
+  const found = [...choicesFor(), ...toObjects].filter(({ offer }) => offer.id === wanted)
+  if (found.length > 0) return pick(random, found)
   const isToFile = toObjects.length === 0 || random.below(app.file.length + 2) < 2
   const byId = [...groupBy(isToFile ? choicesFor() : toObjects, ({ offer }) => offer.id)]
   const rare = byId.filter(([id]) => rareIds.includes(id))
@@ -107,6 +110,8 @@ class Sequence {
     const slip = pick(this.random, slipsOf(objects))
     this.steps.push(slip.name)
     this.text = textOf(withSlip(objects, slip))
+    // The ingress controller's webhook needs a moment before it answers.
+    this.running.cluster.advance(seconds(5))
     const known = dryRunFaults(this.running.cluster, this.text)
     await this.#addSome()
     const faults = dryRunFaults(this.running.cluster, this.text)
@@ -132,22 +137,25 @@ class Sequence {
     const inFile = rules.filter(() => this.random.below(2) === 0)
     this.text = [textOf(inFile), this.text].filter(Boolean).join('---\n')
     this.#live = this.running.liveObjects()
-    await this.#addSome(() => this.#apply(false))
+    // Few random sequences would have a call for a policy to block.
+    const callee = pick(this.random, ['redis', 'postgres', 'mysql', 'web-app'])
+    const firstIds = this.random.below(2) === 0 ? ['worker', callee, 'connection'] : []
+    await this.#addSome(() => this.#apply(false), firstIds)
     if (this.text === '') return
     this.#apply(false)
     cluster.until('no pod is refused', () => lackingPods(cluster).length === 0, minutes(10))
     this.#checkCalls()
   }
 
-  async #addSome(apply?: () => void): Promise<void> {
+  async #addSome(apply?: () => void, firstIds: string[] = []): Promise<void> {
     const { random } = this
     this.text &&= this.#restyle(this.text)
-    for (let left = 1 + random.below(additionsMax); left > 0; left--) {
+    for (let left = firstIds.length + 1 + random.below(additionsMax); left > 0; left--) {
       if (this.text !== '' && random.below(8) === 0) apply?.()
       const file = (await draftsOf(this.text)).map(({ object }) => object)
       const live = this.#live
       const app = { file, otherFiles: [], live, defaultNamespace: 'default', hasRemedies: true }
-      const { offer, target } = choose(random, app)
+      const { offer, target } = choose(random, app, firstIds.shift())
       const offered = offer.plan()
       this.steps.push(`${offer.id}: ${offered.summary}`)
       const tried = tryPlan(app, offered)
