@@ -23,6 +23,9 @@ import { styles } from './restyle'
 import { RunningApp } from './running-app'
 import { draftsOf, writeAddition } from './write-addition'
 
+const modes = ['healthy', 'slip', 'rules'] as const
+type Mode = (typeof modes)[number]
+
 const additionsMax = 12
 /** These need earlier additions, so a fair choice would seldom reach them. */
 const rareIds = ['connection', 'ingress', 'service', 'disk']
@@ -79,14 +82,16 @@ class Sequence {
   /** The hosts of the Ingresses without a warning. */
   readonly #hosts: string[] = []
 
-  constructor(seed: number) {
+  constructor(seed: number, mode: Mode) {
     this.random = randomStream(seed, 'additions')
     const [style, restyle] = pick(this.random, Object.entries(styles))
     this.#restyle = restyle
-    const start = seed % 3 === 1 || this.random.below(2) ? pick(this.random, healthy) : undefined
+    const start = mode === 'slip' || this.random.below(2) ? pick(this.random, healthy) : undefined
     this.text = start?.yaml ?? ''
     this.steps.push(start?.name ?? 'an empty file', style)
-    const ingress = this.random.below(4) === 0 || this.text.includes('kind: Ingress')
+    const wantsIngress = this.random.below(4) === 0 || this.text.includes('kind: Ingress')
+    // A slip is judged by read-only dry runs, which can't call the ingress controller's webhook.
+    const ingress = wantsIngress && mode !== 'slip'
     this.running = new RunningApp({ ...newClusterDefaults, seed, masters: 1, workers: 2, ingress })
     this.#live = this.running.liveObjects()
   }
@@ -110,8 +115,6 @@ class Sequence {
     const slip = pick(this.random, slipsOf(objects))
     this.steps.push(slip.name)
     this.text = textOf(withSlip(objects, slip))
-    // The ingress controller's webhook needs a moment before it answers.
-    this.running.cluster.advance(seconds(5))
     const known = dryRunFaults(this.running.cluster, this.text)
     await this.#addSome()
     const faults = dryRunFaults(this.running.cluster, this.text)
@@ -211,10 +214,11 @@ class Sequence {
 
 /** Returns the report with the final text. Throws an error with the steps and the text if a check fails. */
 export async function playSequence(seed: number): Promise<SeedReport & { text: string }> {
-  const sequence = new Sequence(seed)
+  const mode = modes[seed % modes.length]!
+  const sequence = new Sequence(seed, mode)
   try {
-    if (seed % 3 === 0) await sequence.playHealthy()
-    else if (seed % 3 === 1) await sequence.playWithSlip()
+    if (mode === 'healthy') await sequence.playHealthy()
+    else if (mode === 'slip') await sequence.playWithSlip()
     else await sequence.playWithRules()
   } catch (error) {
     const message = `${sequence.steps.join('; ')}\n${(error as Error).message}\n${sequence.text}`
