@@ -5,8 +5,10 @@
 import type { KubeObject } from '../../api/object'
 import { closestWord } from '../../std/closest-word'
 import { groupBy } from '../../std/group-by'
+import { isPlainObject } from '../../std/plain-object'
 import { type Agreement, agreementsOf, type Field, wordOf } from './agreements'
 import { typeOf } from './object-type'
+import { valueAt } from './parts'
 
 export interface OddOneOut {
   readonly field: Field
@@ -23,6 +25,7 @@ export function findOddOnesOut(objects: readonly KubeObject[]): readonly OddOneO
   const list = (type: string, namespace: string) => groups.get(`${type} ${namespace}`) ?? []
   const references = objects
     .flatMap((object) => [...agreementsOf(object, list)])
+    .flatMap((one) => [one, ...labelKeyAgreements(one)])
     .filter(({ field, isTarget }) => !isTarget && typeof wordOf(field) === 'string')
   const broken = references.filter((one) => !one.choices.some(hasValueOf(one.field)))
 
@@ -38,11 +41,30 @@ export function findOddOnesOut(objects: readonly KubeObject[]): readonly OddOneO
       broken.some((one) => one.field === field),
     )
     const defining = [target, ...agreeingWith(target)]
-    if (referring.length === 1 && defining.length > 1) return oddOneOut(reference.field, defining)
+    if (referring.length === 1 && defining.length > 1)
+      return mayBeIntended(reference.field, target) ? [] : oddOneOut(reference.field, defining)
     if (defining.length === 1 && referring.length > 1) return oddOneOut(target, referring)
     return []
   })
   return found.filter((one, at) => found.findIndex(({ field }) => isField(one.field)(field)) === at)
+}
+
+/** Each key of a selector must agree with the key of a label that has the same value. */
+function labelKeyAgreements({ field, choices, isTarget }: Agreement): readonly Agreement[] {
+  const selector = wordOf(field)
+  if (isTarget || !isPlainObject(selector)) return []
+  return Object.entries(selector).map(([key, value]) => {
+    // Another key can be meant only if each of the two maps lacks the other's key.
+    const mayBeMeant = ({ object, path }: Field) =>
+      path.at(-1) === key ||
+      (!Object.hasOwn(selector, path.at(-1)!) && valueAt(object, path.with(-1, key)) === undefined)
+    const labels = choices.filter((one) => wordOf(one) === value && mayBeMeant(one))
+    return {
+      field: { object: field.object, path: [...field.path, key], part: 'key' },
+      choices: labels.map((one): Field => ({ ...one, part: 'key' })),
+      partners: [],
+    }
+  })
 }
 
 const oddOneOut = (field: Field, others: readonly Field[]): OddOneOut => ({
@@ -52,10 +74,21 @@ const oddOneOut = (field: Field, others: readonly Field[]): OddOneOut => ({
   others,
 })
 
+/** Whether a reference may be right, although it differs from a target that others agree with. */
+function mayBeIntended(field: Field, target: Field): boolean {
+  // An expression such as `NotIn` may name labels that no pod has.
+  if (field.path.includes('matchExpressions')) return true
+  // A mount that isn't a misspelling of a volume in use more likely needs a volume of its own.
+  const isMount = /^volume(Mounts|Devices)$/.test(`${field.path.at(-3)}`)
+  return isMount && closestWord(String(wordOf(field)), [String(wordOf(target))]) === undefined
+}
+
 const hasValueOf = (field: Field) => (other: Field) => wordOf(other) === wordOf(field)
 
 const isField = (field: Field) => (other: Field) =>
-  other.object === field.object && other.path.join('/') === field.path.join('/')
+  other.object === field.object &&
+  other.part === field.part &&
+  other.path.join('/') === field.path.join('/')
 
 /**
  * Returns the field that a broken reference was meant to name: the one with nearly the same value, or
