@@ -53,13 +53,12 @@ export function followAdditions(page: Page, editor: Editor, shownTab: () => stri
     visit.start(added)
     reveal(editor, added)
   }
-  editor.onDidChangeModelContent(() =>
-    keepOnly(
-      ({ id, version, isApplied }, model) =>
-        !isApplied &&
-        model.getAlternativeVersionId() >= version &&
-        !model.getDecorationRange(id)?.isEmpty(),
-    ),
+  editor.onDidChangeModelContent(({ changes }) =>
+    keepOnly(({ id, version, isApplied }, model) => {
+      const range = model.getDecorationRange(id)
+      if (isApplied || !range || model.getAlternativeVersionId() < version) return false
+      return !range.isEmpty() && !isOverwritten(model, range, changes)
+    }),
   )
   editor.onDidChangeModel(drawNotes)
   editor.onDidLayoutChange(drawNotes)
@@ -84,6 +83,23 @@ export function followAdditions(page: Page, editor: Editor, shownTab: () => stri
   drawNotes()
   // An addition may have come before Monaco, which is about to take the plain editor's text.
   requestAnimationFrame(take)
+}
+
+/** When several lines are replaced, as by a paste, Monaco leaves their decorations on the new text. */
+function isOverwritten(
+  model: Model,
+  decorated: monaco.Range,
+  changes: readonly monaco.editor.IModelContentChange[],
+): boolean {
+  const start = model.getOffsetAt(decorated.getStartPosition())
+  const end = model.getOffsetAt(decorated.getEndPosition())
+  let shift = 0
+  // Monaco lists the changes from the text's end to its start, with their old offsets.
+  return changes.toReversed().some(({ range, rangeOffset, rangeLength, text }) => {
+    const from = rangeOffset + shift
+    shift += text.length - rangeLength
+    return range.endLineNumber > range.startLineNumber && from <= start && end <= from + text.length
+  })
 }
 
 function track(model: Model, { lines, notes }: AddedLines): void {
