@@ -23,7 +23,7 @@ export function CorrectionButton({ correction, className = 'mt-1 flex' }: Props)
   return (
     <Button
       className={`h-6 max-w-full px-2 text-xs ${className}`}
-      title={`Change ${correction.wrong} to ${correction.right} in line ${correction.line}`}
+      title={`Change ${correction.wrong} to ${correction.right} in line ${correction.changedLine}`}
       onClick={(event) => {
         event.stopPropagation()
         // The second click of a double click could land on the next correction.

@@ -1,5 +1,6 @@
-import { useEffect, useMemo, useState } from 'react'
+import { useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { findLine } from '../../../lab/lessons/shown-line'
+import { jsonEqual } from '../../../std/json-equal'
 import { CorrectionButton } from '../../commands/correction-button'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { idOf } from '../../kinds/graph/node-id'
@@ -12,14 +13,16 @@ import type { Session } from '../../session/owners/session'
 import { useValue } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
 import { sameSubject } from '../../session/subject'
+import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
 import { directionStore } from '../../session/view/direction-state'
 import { uiStore } from '../../session/view/ui-state'
-import { type Draft, editorLinkOf } from '../../session/work/editor-link'
+import { type Draft, editorLinkOf, type OddLine } from '../../session/work/editor-link'
 import { chartsStore } from '../chart/charts'
 import { correctionOf } from '../edits/correction'
 import { isFirstText } from '../examples/first'
 import { LiveManifest } from '../notes/live-manifest'
 import { usePartners } from '../partners/use-partners'
+import { findOddLines } from '../repair/odd-lines'
 import { RepairBar } from '../repair/repair-bar'
 import { NO_REVIEW, type Review } from '../repair/review'
 import { kubectlNamespace } from '../run/kubectl-namespace'
@@ -56,6 +59,7 @@ export default function GraphLink({
   const [readSubject, setReadSubject] = useState<string>()
   const [review, setReview] = useState(NO_REVIEW)
   const broken = useMemo(() => review.documents.filter(({ isBroken }) => isBroken), [review])
+  const oddLines = useOddLines(drafts, review)
   const source = useBeat()?.source
   const taught = useTaughtLine(drafts)
   const lit = (source && beatLine(source, drafts, session.cluster)) ?? taught
@@ -89,12 +93,29 @@ export default function GraphLink({
   return (
     <>
       {hasNotes && editor && readSubject === subject && (
-        <LiveManifest editor={editor} unit={subject} broken={broken} />
+        <LiveManifest editor={editor} unit={subject} broken={broken} oddLines={oddLines} />
       )}
-      {editor && <RepairBar editor={editor} review={review} />}
-      {broken.length === 0 && <Corrections />}
+      {editor && <RepairBar editor={editor} review={review} oddLines={oddLines} />}
+      {broken.length === 0 && <Corrections oddLines={oddLines} />}
     </>
   )
+}
+
+/** Finds and publishes the active tab's odd lines. A broken document may hide what they refer to. */
+function useOddLines(drafts: readonly Draft[], { text, documents }: Review): readonly OddLine[] {
+  const session = useSession()
+  const { oddLines } = editorLinkOf(session)
+  const live = useValue(graphOf(session).objects)
+  const isHidden = spoilersStore.use(hidesExplanations)
+  const isRead = drafts.some((draft) => draft.text === text)
+  const isOff = isHidden || !isRead || documents.some(({ isBroken }) => isBroken)
+  const found = useMemo(() => (isOff ? [] : findOddLines(drafts, live)), [isOff, drafts, live])
+  // Each change builds the graph again, so an equal result isn't published.
+  useLayoutEffect(() => {
+    if (!jsonEqual(oddLines.get(), found)) oddLines.set(found)
+  }, [oddLines, found])
+  useLayoutEffect(() => () => oddLines.set([]), [oddLines])
+  return useValue(oddLines)
 }
 
 /** The line of the active tab that the lesson's step shows. Undefined if it shows none. */
@@ -108,7 +129,7 @@ function useTaughtLine(drafts: readonly Draft[]): number | undefined {
 }
 
 /** Publishes the edits for the graph's near matches, and offers the first below the text. */
-function Corrections() {
+function Corrections({ oddLines }: { readonly oddLines: readonly OddLine[] }) {
   const session = useSession()
   const { edges } = useValue(graphOf(session).declared)
   const tab = tabsStore.use(activeTab)
@@ -125,10 +146,11 @@ function Corrections() {
     return () => editorLinkOf(session).corrections.set([])
   }, [session, corrections])
   const [first] = corrections
-  if (!first) return null
+  // `RepairBar` offers the edit of an odd line.
+  if (!first || oddLines.some(({ edit }) => edit.line === first.changedLine)) return null
   return (
     <p className="flex items-center justify-between gap-2 border-t border-line px-3 py-1 text-xs text-red">
-      Line {first.line} has {first.wrong}. Did you mean {first.right}?
+      Line {first.changedLine} has {first.wrong}. Did you mean {first.right}?
       <CorrectionButton correction={first} className="max-w-1/2!" />
     </p>
   )

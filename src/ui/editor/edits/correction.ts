@@ -35,7 +35,13 @@ export function correctionOf(session: Session, tab: Tab, typo: Typo): Correction
   const after = correctText(before, typo)
   if (after === undefined) return undefined
   const [done, undone] = [`Changed ${typo.wrong} to ${typo.right}`, `Restored ${typo.wrong}`]
-  return { ...typo, run: () => editTab(session, name, { before, after, done, undone }) }
+  const lines = before.split('\n')
+  const changedLine = after.split('\n').findIndex((text, at) => text !== lines[at]) + 1 || typo.line
+  return {
+    ...typo,
+    changedLine,
+    run: () => editTab(session, name, { before, after, done, undone }),
+  }
 }
 
 /** Replaces a tab's text as one Undo. `done` and `undone` begin the notices. */

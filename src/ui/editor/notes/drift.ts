@@ -46,9 +46,6 @@ export function driftOf(manifest: object, live: KubeObject): readonly Drift[] {
   return found
 }
 
-/** The fields that the API server fills in, so that a text without them still has their value. */
-const DEFAULTED =
-  /^(imagePullPolicy|targetPort|replicas|minReplicas|metrics|strategy|backoffLimit|restartPolicy|\w+ClassName|serviceAccountName|finalizers|policyTypes|volumeMode|volumeName|protocol|\w+Seconds|\w+Threshold)$/
 /** The maps that get no defaults, and in which a further key changes the meaning. */
 const LABEL_MAPS = /^(selector|nodeSelector|matchLabels)$/
 const SHOWN_LENGTH_MAX = 60
@@ -59,7 +56,7 @@ const isEmpty = (value: unknown): boolean =>
 
 /**
  * Words what the cluster has in place of a field of the text, such as `nginx:1.277` or `no env`.
- * Undefined if it has the written value, apart from defaults.
+ * Undefined if it has the written value. It may have further fields, which can be defaults.
  */
 export function liveValueText(key: string, written: unknown, live: unknown): string | undefined {
   if (isScalar(written) && isScalar(live)) {
@@ -70,11 +67,12 @@ export function liveValueText(key: string, written: unknown, live: unknown): str
   const whole = isShort(JSON.stringify(live))
     ? `${key}: ${JSON.stringify(live)}`
     : `other values in ${key}`
-  if (written === undefined || written === null) return DEFAULTED.test(key) ? undefined : whole
+  if (written === undefined || written === null) return whole
   const isList = Array.isArray(written)
   const sizeOf = (value: unknown) => Object.keys(Object(value)).length
   if ((isList || LABEL_MAPS.test(key)) && sizeOf(written) !== sizeOf(live)) return whole
   const differs = ([name, value]: [string, unknown]) =>
+    value !== null &&
     liveValueText(
       name,
       value,

@@ -3,6 +3,7 @@ import type { Entry } from '../../../lab/diagnosis/diagnosis'
 import { parseManifest } from '../../../manifest/parse/parse-manifest'
 import { readDrafts } from '../drafts/read-drafts'
 import { lineNotes } from './line-notes'
+import { withDefaults } from './local-apply'
 
 const text = `apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -45,4 +46,22 @@ it.each([
   const cause = { type: 'starting', pod: 'shop-1' } as const
   const source = { type: 'machine', machine: 'worker-1' } as const
   expect(await notesFor({ state, cause, source, via: 'service/shop' })).toMatchObject([{ text }])
+})
+
+it.each([
+  ['sessionAffinity', 'None', 'cause'],
+  ['sessionAffinity', 'ClientIP', 'drift'],
+  ['externalTrafficPolicy', 'Local', 'drift'],
+  ['finalizers', ['a.test/keep'], 'cause'],
+])('notes a text without %s, for which the cluster has %j, as a %s', (key, value, type) => {
+  const kind = 'Service'
+  const metadata = { name: 'a', namespace: 'default' }
+  const manifest = { apiVersion: 'v1', kind, metadata, spec: {} }
+  const draft = { object: manifest, manifest, lines: { first: 1, last: 1 } }
+  const live = { ...manifest, spec: { [key]: value } }
+  const source = { type: 'object', object: { ...object, kind }, field: ['spec', key] } as const
+  const cause = { type: 'starting', pod: 'a-1' } as const
+  const entries: Entry[] = [{ id: 'service/a', type: 'service', state: 'stuck', cause, source }]
+  const noted = { draft, live, defaulted: () => withDefaults(manifest) }
+  expect(lineNotes([noted], { entries })).toMatchObject([{ type }])
 })

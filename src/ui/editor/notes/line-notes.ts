@@ -14,7 +14,7 @@ import { groupBy } from '../../../std/group-by'
 import { fieldOf } from '../../../std/plain-object'
 import { formatCount } from '../../base/words'
 import { entryFor } from '../../kinds/cluster/diagnosis'
-import { type Draft, lineOf } from '../../session/work/editor-link'
+import { type Draft, lineOf, type OddLine } from '../../session/work/editor-link'
 import { driftOf, liveValueText } from './drift'
 
 /** The types of notes. A line shows the first that it has. */
@@ -44,6 +44,8 @@ export interface NotedObject {
   readonly draft: Draft
   /** Undefined if the object doesn't exist, or the page doesn't list its kind. */
   readonly live?: KubeObject | undefined
+  /** Returns the draft with the API server's defaults. Undefined while they aren't known. */
+  defaulted?(): KubeObject | undefined
   readonly effects?: readonly ApplyEffect[] | undefined
   /** The object's namespace, if the text omits it and another namespace has the same name. */
   readonly namespace?: string | undefined
@@ -97,6 +99,31 @@ export function lineNotes(
   )
 }
 
+export const oddLineNote = ({ edit, expected }: OddLine): LineNote => ({
+  line: edit.line,
+  type: 'mistake',
+  state: 'stuck',
+  text: `other lines have ${expected}`,
+  detail: edit.sentence.replaceAll('`', ''),
+})
+
+/** Removes the problems of correct lines, and moves that of a selector down to its odd label. */
+export function blameOddLines(
+  notes: readonly LineNote[],
+  oddLines: readonly OddLine[],
+): readonly LineNote[] {
+  return oddLines.reduce((all, { edit: { line }, ownLines, correctLines }) => {
+    const own = all.find((note) => isProblem(note) && ownLines.includes(note.line))
+    return all.flatMap((note) => {
+      if (note === own) return { ...note, line }
+      const isBlamed = ownLines.includes(note.line) || correctLines.includes(note.line)
+      // An immutable selector is refused although it agrees with other lines.
+      const isEffect = isBlamed && isProblem(note) && note.type !== 'refusal'
+      return isEffect || (own && note.line === line) ? [] : note
+    })
+  }, notes)
+}
+
 const effectNote = ({ isRefused, ...effect }: ApplyEffect): FieldNote => ({
   ...effect,
   type: isRefused ? 'refusal' : 'edit',
@@ -124,13 +151,13 @@ function kubectlLine(
   return `kubectl ${verb} ${kind.toLowerCase()}/${name}${scope}`
 }
 
-function causeNote(entry: Entry, { draft, live }: NotedObject): FieldNote {
+function causeNote(entry: Entry, noted: NotedObject): FieldNote {
+  const { draft, live } = noted
   const { state, source, message, pod, object } = entry
   const subject = pod ? { kind: 'Pod', ...splitKey(pod) } : object
   const field = source?.type === 'object' ? source.field : ['kind']
   const path = pathInText(field, live, draft.manifest)
-  const other =
-    live && draft.manifest && otherValue(live, field, path.reduce(childOf, draft.manifest))
+  const other = otherValue(noted, field, path)
   return {
     path,
     type: other ? 'drift' : state === 'ok' ? 'warning' : 'cause',
@@ -145,13 +172,26 @@ function causeNote(entry: Entry, { draft, live }: NotedObject): FieldNote {
 const childOf = (parent: unknown, at: string | number): unknown =>
   Array.isArray(parent) ? parent[at as number] : fieldOf(parent, `${at}`)
 
-/** Words the live value of a cause's field. Undefined if the text has that value, and so is at fault. */
-function otherValue(live: KubeObject, field: FieldPath, written: unknown): string | undefined {
+/** The fields that admission and controllers fill in, if the text doesn't have them. */
+const FILLED_IN = /^(replicas|storageClassName|ingressClassName|volumeName|finalizers)$/
+
+/**
+ * Words the live value of a cause's `field`, which is at `path` in the text. Undefined if the text
+ * has that value, or gets it by default, and so is at fault.
+ */
+function otherValue(noted: NotedObject, field: FieldPath, path: FieldPath): string | undefined {
+  const { draft, live } = noted
+  if (!live || !draft.manifest) return undefined
+  const [written, value] = [path.reduce(childOf, draft.manifest), field.reduce(childOf, live)]
   const key = field.findLast((one) => typeof one === 'string')
   // Admission adds to a pod, of whose spec the user changes only images. `stringData` becomes `data`.
   const isRewritten = live.kind === 'Pod' ? key !== 'image' : live.kind === 'Secret' && !written
   if (key === undefined || isRewritten) return undefined
-  const text = liveValueText(key, written, field.reduce(childOf, live))
+  const text = liveValueText(key, written, value)
+  if (text && (written === undefined || written === null)) {
+    const defaulted = FILLED_IN.test(key) ? undefined : noted.defaulted?.()
+    if (!defaulted || !liveValueText(key, path.reduce(childOf, defaulted), value)) return undefined
+  }
   return text && live.kind === 'Secret' ? 'another value' : text
 }
 

@@ -14,11 +14,11 @@ import { useSession } from '../../session/owners/contexts'
 import { runStore } from '../../session/owners/stores'
 import { useValue } from '../../session/sources/hooks'
 import { applyFailureStore } from '../../session/work/apply-failure'
-import { type Draft, editorLinkOf, lineOf } from '../../session/work/editor-link'
+import { type Draft, editorLinkOf, lineOf, type OddLine } from '../../session/work/editor-link'
 import { UNFOLDED_OBJECTS_MAX } from '../run/message'
 import type { NoteSurface, TextEditor } from '../text/text-editor'
 import { LeftObjects } from './left-objects'
-import { isProblem, type LineNote } from './line-notes'
+import { blameOddLines, isProblem, type LineNote, oddLineNote } from './line-notes'
 import { NoteList } from './note-list'
 import { SignList } from './sign-list'
 import { notedDiagnosisOf, useLineNotes, usePredictions } from './use-line-notes'
@@ -30,19 +30,24 @@ interface Props {
   /** The id of the tab, or the directory of its app. */
   readonly unit: string
   readonly broken: readonly ReviewedDocument[]
+  readonly oddLines: readonly OddLine[]
 }
 
-export function LiveManifest({ editor, unit, broken }: Props) {
+export function LiveManifest({ editor, unit, broken, oddLines }: Props) {
   const session = useSession()
   const link = editorLinkOf(session)
   const [drafts, corrections] = [useValue(link.drafts), useValue(link.corrections)]
   const graph = useValue(graphOf(session).declared)
   const predictions = usePredictions(drafts)
-  const mistakes = useMemo(() => mistakesOf(graph, drafts), [graph, drafts])
+  const mistakes = useMemo(
+    () => [...mistakesOf(graph, drafts), ...oddLines.map(oddLineNote)],
+    [graph, drafts, oddLines],
+  )
   // A broken document may define what its neighbors refer to, and its own notes follow from its slip.
   const isInDoubt = ({ line, type }: LineNote) =>
     broken.some(({ lines }) => type === 'mistake' || (lines.first <= line && line <= lines.last))
-  const notes = useLineNotes(drafts, predictions, mistakes).filter((note) => !isInDoubt(note))
+  const all = useLineNotes(drafts, predictions, mistakes).filter((note) => !isInDoubt(note))
+  const notes = blameOddLines(all, oddLines)
   const { surface } = editor
   useFolding(editor, drafts, notes)
   const text = drafts.find((draft) => draft.text)?.text ?? ''
@@ -115,10 +120,10 @@ function useFolding(
   }, [editor, isApplying])
   const showProblem = useEffectEvent(() => {
     // After a refused Apply, the other problems may only follow from the refused object's absence.
-    const isRefused = applyFailureStore(session).getState().failure !== undefined
-    const line = notes.find((note) => (isRefused ? note.type === 'refusal' : isProblem(note)))?.line
+    const { failure } = applyFailureStore(session).getState()
+    const line = failure ? failure.line : notes.find(isProblem)?.line
     // A refused Apply gives the editor the focus, but the user may not have typed since.
-    const isUntouched = isRefused && editor.text() === appliedText.current
+    const isUntouched = failure && editor.text() === appliedText.current
     const isEditing = editorLinkOf(session).cursorLine.get() !== undefined && !isUntouched
     if (line && !isEditing) editor.reveal({ first: line, last: line })
   })

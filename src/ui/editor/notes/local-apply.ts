@@ -5,13 +5,14 @@ import { keepSystemMetadata } from '../../../api/kinds/metadata'
 import { strategyFor } from '../../../api/kinds/registry'
 import { invalidStatus } from '../../../api/machinery/field'
 import { semanticEqual } from '../../../api/machinery/semantic-equal'
-import type { KubeObject, ResourceRef } from '../../../api/object'
+import { apiVersionOf, type KubeObject, type ResourceRef } from '../../../api/object'
 import { applyMergePatch } from '../../../api/patch/merge-patch'
 import { applyPatch, STRATEGIC_MERGE_PATCH } from '../../../api/patch/patch'
 import { threeWayMergePatch, threeWayPatch } from '../../../api/patch/strategic-diff'
 import { structOfKind } from '../../../api/schema/schema'
 import type { ApplyEffect } from '../../../lab/explanations/apply-effect'
 import { childAt, fieldOf, isPlainObject } from '../../../std/plain-object'
+import { BUILT_IN_RESOURCES } from '../../session/objects/other-kinds'
 
 export type FieldPath = ApplyEffect['path']
 
@@ -47,6 +48,13 @@ export function applyLocally(ref: ResourceRef, live: KubeObject, manifest: unkno
   const needsAllocation =
     kind === 'Service' && /clusterIP|ipFamil|NodePort/.test(refusal.message ?? '')
   return errors.length === 0 || needsAllocation ? { object } : { object, refusal }
+}
+
+/** Adds the API server's defaults. Undefined for a custom kind, and for an older API version. */
+export function withDefaults(object: KubeObject): KubeObject | undefined {
+  const ref = BUILT_IN_RESOURCES.get(object.kind ?? '')
+  if (!ref || object.apiVersion !== apiVersionOf(ref)) return undefined
+  return strategyFor(ref.group, ref.resource, ref.namespaced).defaults(object)
 }
 
 /** A value in the text, in the last applied text, and as stored without and with the edit. */

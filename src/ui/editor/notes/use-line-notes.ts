@@ -18,6 +18,7 @@ import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
 import { derive, deriveAsIs } from '../../session/sources/derive'
 import { useDerived, useValue } from '../../session/sources/hooks'
+import { LazyModule } from '../../session/sources/lazy-module'
 import { viewStore } from '../../session/view/view-settings'
 import { type Draft, editorLinkOf } from '../../session/work/editor-link'
 import { isFirstText } from '../examples/first'
@@ -106,6 +107,9 @@ function countsOf(session: Session, { live }: NotedObject): Partial<NotedObject>
   return progress ? { completions: [progress.done, progress.desired] } : {}
 }
 
+/** It loads only when a problem's field is missing from the text, and so may have its default. */
+const lazyDefaults = new LazyModule(() => import('./local-apply'))
+
 export function useLineNotes(
   drafts: readonly Draft[],
   predictions = NO_PREDICTIONS,
@@ -124,6 +128,7 @@ export function useLineNotes(
         return {
           draft,
           live,
+          defaulted: () => lazyDefaults.get()?.withDefaults(draft.object),
           namespace: hasNamesake && draft.followsKubectl ? live.metadata.namespace : undefined,
           effects: holds && !expired.includes(idOf(draft.object)) ? known?.effects : undefined,
         }
@@ -132,7 +137,8 @@ export function useLineNotes(
   )
   return useDerived(() => {
     const diagnosis = notedDiagnosisOf(session)
-    return derive([diagnosis, viewsOf(session).endpoints, session.cluster.jobs, lazyKinds], () => {
+    const { endpoints } = viewsOf(session)
+    return derive([diagnosis, endpoints, session.cluster.jobs, lazyKinds, lazyDefaults], () => {
       const all = noted.map((one) => ({ ...one, ...countsOf(session, one) }))
       return diagnosis.get() ? lineNotes(all, diagnosis.get()!, mistakes) : []
     })

@@ -4,7 +4,7 @@ import type { LineEdit } from '../../../manifest/protocol'
 import { Button } from '../../base/controls/button'
 import { useSession } from '../../session/owners/contexts'
 import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
-import { editorLinkOf } from '../../session/work/editor-link'
+import { editorLinkOf, type OddLine } from '../../session/work/editor-link'
 import { HintText } from '../examples/hint-text'
 import { editorRequestsStore } from '../requests'
 import { activeTab, tabsStore } from '../tabs/tabs'
@@ -15,18 +15,20 @@ import { offersOf, type Review } from './review'
 interface Props {
   readonly editor: TextEditor
   readonly review: Review
+  readonly oddLines: readonly OddLine[]
 }
 
-export function RepairBar({ editor, review }: Props) {
+export function RepairBar({ editor, review, oddLines }: Props) {
   const session = useSession()
   const typedLine = useTypedLine()
   const isHidden = spoilersStore.use(hidesExplanations)
   const isCurrent = tabsStore.use((state) => activeTab(state).text === review.text)
+  const offers = offersOf(review, { typedLine, isHidden, oddLines })
   // biome-ignore lint/correctness/useExhaustiveDependencies: Monaco moves the marks of an older text
   useEffect(() => {
-    if (isCurrent) editor.markOffers?.(offersOf(review, { typedLine, isHidden }))
-  }, [editor, review, typedLine, isHidden])
-  const [offer, ...others] = offersOf(review, { typedLine, isHidden })
+    if (isCurrent) editor.markOffers?.(offers)
+  }, [editor, review, typedLine, isHidden, oddLines])
+  const [offer, ...others] = offers
   const row = (edit: LineEdit, index: number) => (
     <p
       key={index}

@@ -1,7 +1,9 @@
 import { fireEvent } from '@testing-library/dom'
 import { expect, it } from 'vitest'
+import { web } from '../../../testing/page/manifests'
 import { renderPage } from '../../../testing/page/page'
 import { setExercise } from '../../session/teaching/spoilers'
+import { activeTab, tabsStore } from '../tabs/tabs'
 
 const manifest = `apiVersion: v1
 kind: Pod
@@ -68,4 +70,33 @@ it('repairs a slip on request, blames no other line, and suggests a value', asyn
   await page.shows(() => expect(page.has('suggested-value')).toBe(false))
   await page.write(unparsed)
   await offers('Line 10')
+})
+
+it("marks a label's typo in each of its three places alone, and repairs it", async () => {
+  const page = await renderPage({ spec: { masters: 1 } })
+  const lines = web(1, 'nginx:1.27').split('\n')
+  const problems = () =>
+    [...page.get('manifest').querySelectorAll<HTMLElement>('li[data-problem]')].map(({ dataset }) =>
+      Number(dataset.line),
+    )
+  for (const line of [9, 13, 27]) {
+    await page.write(lines.with(line - 1, lines[line - 1]!.replace('web', 'wbe')).join('\n'))
+    const offer = `Line ${line}: wbe differs from 2 other lines. Did you mean web?`
+    await page.shows(() => expect(page.text('offers')).toContain(offer))
+    await page.shows(() => expect(problems()).toEqual([line]))
+    await page.click('apply')
+    if (line < 27) await page.until(() => expect(page.text('messages')).toContain(`line ${line}`))
+    await page.advance('10s')
+    await page.shows(() => expect(problems()).toEqual([line]))
+    expect(
+      page
+        .text('manifest')
+        .match(/Did you mean [\w=]+/g)
+        ?.join(),
+    ).not.toContain('wbe')
+    await page.click('suggested-value')
+    await page.shows(() =>
+      expect(activeTab(tabsStore(page.owner).getState()).text).toBe(lines.join('\n')),
+    )
+  }
 })

@@ -1,5 +1,7 @@
 // Chooses what the editor offers of a text's review.
+import type { TextRange } from '../../../manifest/parse/parse-manifest'
 import type { LineEdit, ReviewedDocument } from '../../../manifest/protocol'
+import type { OddLine } from '../../session/work/editor-link'
 import type { Offer } from '../text/text-editor'
 
 export interface Review {
@@ -9,17 +11,22 @@ export interface Review {
 
 export const NO_REVIEW: Review = { text: '', documents: [] }
 
+export const documentAt = (documents: readonly ReviewedDocument[], range: TextRange | undefined) =>
+  range &&
+  documents.find(({ lines }) => lines.first <= range.startLine && range.startLine <= lines.last + 1)
+
 interface OfferOptions {
   /** A half-typed line is no slip yet. Undefined unless the user is typing. */
   readonly typedLine: number | undefined
   /** Whether explanations are hidden. Repairs are offered anyway. */
   readonly isHidden: boolean
+  readonly oddLines?: readonly OddLine[]
 }
 
-/** Returns the repairs, and then the suggested values. */
+/** Returns the repairs, and then the edits of odd lines and the suggested values. */
 export function offersOf(
   { documents }: Review,
-  { typedLine = 0, isHidden }: OfferOptions,
+  { typedLine = 0, isHidden, oddLines = [] }: OfferOptions,
 ): Offer[] {
   const isTyped = ({ line, lines }: LineEdit) =>
     line <= typedLine && typedLine < line + lines.length
@@ -27,7 +34,10 @@ export function offersOf(
   const values = documents.flatMap(({ lines, suggestions }) =>
     suggestions.map((edit) => ({ isRepair: false, lines, edits: [edit] })),
   )
-  return [...repairs, ...(isHidden ? [] : values)].filter(
+  const odd = oddLines.map(({ edit }) => {
+    return { isRepair: false, lines: { first: edit.line, last: edit.line }, edits: [edit] }
+  })
+  return [...repairs, ...(isHidden ? [] : [...odd, ...values])].filter(
     ({ edits }) => edits.length > 0 && !edits.some(isTyped),
   )
 }

@@ -49,9 +49,10 @@ export function useApplyFailure(
   useEffect(() => {
     if (!latest?.failure || !tab) return
     const { range } = latest.messages.find(({ tone }) => tone === 'bad') ?? {}
+    const line = range?.file ? undefined : range?.startLine
     const reveal = () => {
-      if (range && !range.file && tabsStore(page).getState().active === tab)
-        editor.current?.reveal({ first: range.startLine, last: range.startLine })
+      if (line && tabsStore(page).getState().active === tab)
+        editor.current?.reveal({ first: line, last: line })
     }
     // The user's next key is meant for the text. In particular, Ctrl+Z must take back a typo.
     if (tabsStore(page).getState().active === tab && isFocusFree() && !isUsingTouch())
@@ -63,7 +64,7 @@ export function useApplyFailure(
       // The editor is hidden until the next frame.
       requestAnimationFrame(() => (range ? goTo(range) : shown?.focus()))
     }
-    const failure = { sentence: latest.failure, action: latestAction(session), show }
+    const failure = { sentence: latest.failure, action: latestAction(session), line, show }
     applyFailureStore(session).setState({ failure })
     return () => applyFailureStore(session).setState({ failure: undefined })
   }, [latest, tab])

@@ -19,6 +19,7 @@ import { appliedTextStore, applyCountStore } from '../../session/work/latest-act
 import { appOf, chartsStore } from '../chart/charts'
 import { controllerNames, isScriptName } from '../controller/names'
 import { manifestNotes } from '../notes/manifest-notes'
+import type { ReviewContext } from '../repair/review-refusals'
 import type { Tab } from '../tabs/tab-storage'
 import { activeTab, tabsStore } from '../tabs/tabs'
 import { selectedSpan } from '../text/documents'
@@ -100,7 +101,7 @@ export function useRuns(
     const onProgress = progressOf(action, work)
     const run = { ...work, action, signal, onProgress }
     const { previews, accepted, outcomes, ...submitted } = await submit(session, run)
-    const messages = await reviewed(client, work, submitted.messages)
+    const messages = await reviewed({ session, client }, work, submitted.messages)
     if (action === 'apply') void visitExample(session, tab, outcomes)
     const notes = action === 'apply' ? noteMessages(await notesOn(work, accepted)) : []
     const failure = action === 'apply' ? failureText(messages, { ...work, accepted }) : undefined
@@ -281,9 +282,9 @@ async function openLesson(page: Page, setOutcome: SetOutcome): Promise<void> {
   setOutcome(id, await openLessonTab(page, text))
 }
 
-async function reviewed(client: ManifestClient, { sources }: Plan, messages: readonly Message[]) {
+async function reviewed(context: ReviewContext, { sources }: Plan, messages: readonly Message[]) {
   if (!messages.some(({ bareText }) => bareText)) return messages
-  return (await import('../repair/review-errors')).reviewRefusals(client, sources, messages)
+  return (await import('../repair/review-refusals')).reviewRefusals(context, sources, messages)
 }
 
 /** Closes the editor in a small window, where it covers the stage. */

@@ -8,7 +8,7 @@ import { compareText } from '../../../std/go-text'
 import { groupBy } from '../../../std/group-by'
 import { childAt } from '../../../std/plain-object'
 import type { CallOrigin } from '../../session/owners/features'
-import { type Draft, lineOf } from '../../session/work/editor-link'
+import { type Draft, lineOf, type OddLine } from '../../session/work/editor-link'
 import { isSystemNamespace } from '../objects/system-namespaces'
 import { callLabel, callLinks, changeOf, type searchCalls, standInsOf } from './calls'
 import type { AppGraph, GraphEdge, GraphNode } from './graph'
@@ -23,6 +23,7 @@ import { isUserObject } from './user-objects'
 
 export interface GraphOptions {
   readonly drafts?: readonly Draft[]
+  readonly oddLines?: readonly OddLine[]
   /** The objects of a running Apply. A reference that waits for one of them isn't broken. */
   readonly incoming?: readonly KubeObject[]
   /** Whether to add the cluster's own workloads and Services, with what they refer to. */
@@ -90,9 +91,20 @@ export function appGraph(objects: readonly KubeObject[], options: GraphOptions =
   }
   nestNodes(nodes, live)
 
-  const edges = edgesOf(liveLinks, plannedLinks, draftsById).sort(byId)
+  const edges = edgesOf(liveLinks, plannedLinks, draftsById)
+    .map((edge) => blameOddLine(edge, options))
+    .sort(byId)
   assignReleases(nodes, edges, { index: live, isLoaded })
   return { nodes: [...nodes.values()].sort(byId), edges }
+}
+
+/** A correct reference is broken by its odd target, and mustn't be corrected to match that. */
+function blameOddLine(edge: GraphEdge, { oddLines = [] }: GraphOptions): GraphEdge {
+  const { problem } = edge
+  const odd = oddLines.find(({ correctLines }) => correctLines.includes(problem?.line ?? 0))
+  if (!problem || !odd) return edge
+  const text = `${problem.text} Line ${odd.edit.line} has ${odd.value} instead of ${odd.expected}.`
+  return { ...edge, problem: { ...problem, text, line: undefined, nearMatch: undefined } }
 }
 
 export type ObservedCall = readonly [workload: string, service: string, host?: string | undefined]

@@ -51,7 +51,7 @@ export const graphOf = perSession((session): GraphSource => {
   const { page, cluster } = session
   const view = viewStore(page)
   const showSystem = deriveAsIs([view], () => view.getState().showSystem)
-  const { drafts, cursorLine } = editorLinkOf(session)
+  const { drafts, oddLines, cursorLine } = editorLinkOf(session)
   const { nodes: _nodes, events: _events, volumeAttachments: _attachments, ...rest } = cluster
   const tables = Object.values<unknown>(rest).filter(
     (table): table is ObjectTable => table instanceof ObjectTable,
@@ -94,6 +94,7 @@ export const graphOf = perSession((session): GraphSource => {
       objects,
       focused,
       drafts,
+      oddLines,
       incomingOf(session),
       expired,
       searches,
@@ -105,6 +106,7 @@ export const graphOf = perSession((session): GraphSource => {
     () =>
       appGraph(objects.get(), {
         drafts: drafts.get().filter(({ object }) => !expired.get().includes(idOf(object))),
+        oddLines: oddLines.get(),
         incoming: incomingOf(session).get(),
         showSystem: showSystem.get(),
         focused: focused.get().all,

@@ -6,6 +6,8 @@ interface ApplyFailureState {
   readonly failure?: {
     readonly sentence: string
     readonly action: ActionId
+    /** The first error's line. Undefined if it has none, or is in an app's file. */
+    readonly line?: number | undefined
     /** Brings the editor and the first error into view. */
     show(): void
   }

@@ -2,6 +2,7 @@
 
 import type { KubeObject } from '../../../api/object'
 import type { CloseUp } from '../../../lab/lessons/stage-direction'
+import type { LineEdit } from '../../../manifest/protocol'
 import { perSession } from '../owners/stores'
 import { derive } from '../sources/derive'
 import { MutableSource } from '../sources/mutable-source'
@@ -44,10 +45,23 @@ export function lineOf(
 
 /** An edit of the active tab that replaces a misspelled word or selector. */
 export interface Correction {
+  /** The line of the problem. A selector's label is below that, on `changedLine`. */
   readonly line: number
+  readonly changedLine: number
   readonly wrong: string
   readonly right: string
   run(): unknown
+}
+
+/** A line whose `value` differs from several fields that agree on `expected`. */
+export interface OddLine {
+  readonly edit: LineEdit
+  readonly value: string
+  readonly expected: string
+  /** Its line. A label also has the lines of its map and its selector, which errors refer to. */
+  readonly ownLines: readonly number[]
+  /** The same lines for the fields that agree, if the text has them. */
+  readonly correctLines: readonly number[]
 }
 
 /** The objects that the user is about to apply, which may be invalid, or else their YAML. */
@@ -56,6 +70,7 @@ export type Incoming = readonly object[] | string
 export const editorLinkOf = perSession(() => ({
   drafts: new MutableSource<readonly Draft[]>([]),
   corrections: new MutableSource<readonly Correction[]>([]),
+  oddLines: new MutableSource<readonly OddLine[]>([]),
   /** The objects that the editor is applying, which may be invalid. */
   applying: new MutableSource<readonly Partial<KubeObject>[]>([]),
   /** The editor waits for this before it applies. Undefined unless a demo may have to make way. */
