@@ -10,7 +10,8 @@ import { useBeat } from '../../session/engine/auto-state'
 import { reflectOtherKinds } from '../../session/objects/other-kinds'
 import { useSession } from '../../session/owners/contexts'
 import type { Session } from '../../session/owners/session'
-import { useValue } from '../../session/sources/hooks'
+import { derive } from '../../session/sources/derive'
+import { useDerived, useValue } from '../../session/sources/hooks'
 import type { Subject } from '../../session/subject'
 import { sameSubject } from '../../session/subject'
 import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
@@ -22,7 +23,7 @@ import { correctionOf } from '../edits/correction'
 import { isFirstText } from '../examples/first'
 import { LiveManifest } from '../notes/live-manifest'
 import { usePartners } from '../partners/use-partners'
-import { findOddLines } from '../repair/odd-lines'
+import { findOddLines, isReplica } from '../repair/odd-lines'
 import { RepairBar } from '../repair/repair-bar'
 import { NO_REVIEW, type Review } from '../repair/review'
 import { kubectlNamespace } from '../run/kubectl-namespace'
@@ -105,7 +106,10 @@ export default function GraphLink({
 function useOddLines(drafts: readonly Draft[], { text, documents }: Review): readonly OddLine[] {
   const session = useSession()
   const { oddLines } = editorLinkOf(session)
-  const live = useValue(graphOf(session).objects)
+  const live = useDerived(() => {
+    const { objects } = graphOf(session)
+    return derive([objects], () => objects.get().filter((one) => !isReplica(one)))
+  }, [session])
   const isHidden = spoilersStore.use(hidesExplanations)
   const isRead = drafts.some((draft) => draft.text === text)
   const isOff = isHidden || !isRead || documents.some(({ isBroken }) => isBroken)

@@ -5,6 +5,9 @@ import { findOddOnesOut, type OddOneOut } from '../../../explain/references/odd-
 import { idOf } from '../../kinds/graph/node-id'
 import type { Draft, OddLine } from '../../session/work/editor-link'
 
+/** The search runs on the page's thread, and compares every selector with every workload. */
+const NAMESPACED_OBJECTS_MAX = 120
+
 /**
  * Returns the odd lines of the drafts that have lines. `others` are the objects outside the text,
  * because a line that differs from its neighbors may well refer to one of those.
@@ -14,6 +17,8 @@ export function findOddLines(drafts: readonly Draft[], others: readonly KubeObje
   const namespaces = new Set(drafts.map(({ object }) => object.metadata.namespace)).add(undefined)
   const nearby = others.filter((one) => namespaces.has(one.metadata.namespace) && !isReplica(one))
   const objects = new Map([...nearby, ...draftOf.keys()].map((one) => [idOf(one), one]))
+  const namespaced = [...objects.values()].filter(({ metadata }) => metadata.namespace)
+  if (namespaced.length > NAMESPACED_OBJECTS_MAX) return []
   const linesOf = (field: Field) =>
     pathsOf(field).flatMap((path) => draftOf.get(field.object)?.fieldLines?.[path.join('.')] ?? [])
   return findOddOnesOut([...objects.values()]).flatMap((odd) => {
@@ -26,7 +31,7 @@ export function findOddLines(drafts: readonly Draft[], others: readonly KubeObje
 }
 
 /** A controller's copy of a template would count as a further field that agrees with it. */
-const isReplica = ({ kind = '', metadata }: KubeObject) =>
+export const isReplica = ({ kind = '', metadata }: KubeObject) =>
   ['Pod', 'ReplicaSet', 'Job'].includes(kind) && metadata.ownerReferences !== undefined
 
 /** The graph checks the references to an object and to its keys, and knows which are optional. */
