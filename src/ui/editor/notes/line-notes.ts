@@ -117,8 +117,8 @@ export function blameOddLines(
     return all.flatMap((note) => {
       if (note === own) return { ...note, line }
       const isBlamed = ownLines.includes(note.line) || correctLines.includes(note.line)
-      // An immutable selector is refused although it agrees with other lines.
-      const isEffect = isBlamed && isProblem(note) && note.type !== 'refusal'
+      // A predicted refusal stays, because an immutable selector is refused even if others agree.
+      const isEffect = isBlamed && (note.state === 'stuck' || note.state === 'waiting')
       return isEffect || (own && note.line === line) ? [] : note
     })
   }, notes)
