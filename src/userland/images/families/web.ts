@@ -132,12 +132,10 @@ function serverRequiringFile(name: string, path: string, text: string, ports: re
   })
 }
 
-/** Before 7.2, the image reports WordPress's version as PHP's, and stored runs have that output. */
-function wordpressPhpVersion({ version, text }: ImageTag): string {
+/** The version of PHP in an image of WordPress, whose tag may name one, as in `7.2-php8.4`. */
+function wordpressPhpVersion({ text }: ImageTag): string {
   const [, release = '8.3'] = /php(\d\.\d)/.exec(text) ?? []
-  return Number.parseFloat(version) < 7.2
-    ? version
-    : (resolveImageVersion('php', release) ?? release)
+  return resolveImageVersion('php', release) ?? release
 }
 
 /** Images of web servers and proxies other than nginx, and Docker's `hello-world`. */
