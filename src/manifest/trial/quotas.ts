@@ -45,7 +45,7 @@ export class Quotas {
       .filter((object) => !written.includes(object) && !this.#isCountedElsewhere(object))
       .flatMap((object) => this.#withOldPods(admission.admit(object)).at(-1) ?? [])
     this.#quotas = withUsage(
-      quotas.map(({ status: _, ...quota }) => quota),
+      quotas.map((quota) => ({ ...quota, status: {} })),
       admitted,
     )
   }

@@ -15,7 +15,10 @@ import {
 import { objectsOf } from '../scenario/manifest'
 import { refOf, type Scenario } from '../scenario/scenario'
 
-/** Returns each fault that a strict dry run finds, without the value. The text's Namespaces are created. */
+/**
+ * Returns each fault that a strict dry run finds, without the value. It creates the text's Namespaces
+ * and ServiceAccounts, because a pod is refused without them.
+ */
 export function dryRunFaults(c: Scenario, text: string): readonly string[] {
   return objectsOf(text).flatMap((object) => {
     const ref = refOf(object)
@@ -23,7 +26,10 @@ export function dryRunFaults(c: Scenario, text: string): readonly string[] {
     const result = c.send({
       method: 'POST',
       path: resourcePath(ref, { namespace }),
-      query: { fieldValidation: 'Strict', ...(ref.kind !== 'Namespace' && { dryRun: 'All' }) },
+      query: {
+        fieldValidation: 'Strict',
+        ...(!/^(Namespace|ServiceAccount)$/.test(ref.kind) && { dryRun: 'All' }),
+      },
       body: object,
     })
     if (result.ok || /AlreadyExists|NotFound/.test(result.error.reason ?? '')) return []

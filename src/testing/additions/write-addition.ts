@@ -19,8 +19,11 @@ export function draftsOf(text: string): Promise<readonly Draft[]> {
   return readDrafts(text, { client, defaultNamespace: 'default' })
 }
 
+/** A plan's indexes don't count an object without a name. */
 const valuesOf = (text: string): readonly unknown[] =>
-  parseManifest(text).documents.map(({ value }) => value)
+  parseManifest(text)
+    .documents.map(({ value }) => value)
+    .filter(({ metadata }) => childAt(metadata, 'name'))
 
 /** The text must mean the old objects with the plan's edits, and the new objects in their place. */
 function checkMeaning(before: string, after: string, plan: Plan): void {
