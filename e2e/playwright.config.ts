@@ -1,7 +1,7 @@
 import os from 'node:os'
 import { defineConfig } from '@playwright/test'
-import { root } from '../src/tools/project-files.mjs'
-import { findChromium } from '../src/tools/test-run/install-browsers.mjs'
+import { root } from '../src/tools/project-files.ts'
+import { findChromium } from '../src/tools/test-run/install-browsers.ts'
 import { capWorkers } from '../src/tools/test-run/test-workers'
 
 /** The web server's port. Set KUBARIUM_E2E_PORT to run two test runs at the same time. */

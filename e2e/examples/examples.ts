@@ -2,7 +2,7 @@
 // `test-results/examples`. `npm run examples -- -g liveness` plays one.
 import fs from 'node:fs'
 import path from 'node:path'
-import { root } from '../../src/tools/project-files.mjs'
+import { root } from '../../src/tools/project-files.ts'
 import { exampleFiles, playExample, test } from './example-slides'
 
 const sheets = path.join(root, 'test-results/examples')

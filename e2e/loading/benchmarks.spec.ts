@@ -2,11 +2,11 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { expect, test } from '@playwright/test'
-import { root } from '../../src/tools/project-files.mjs'
+import { root } from '../../src/tools/project-files.ts'
 
 const commands = {
-  bench: ['src/tools/run.mjs', 'src/testing/bench/main.ts'],
-  'bench:page': ['src/tools/bench-page.mjs', '--dist', 'dist'],
+  bench: ['src/tools/run.ts', 'src/testing/bench/main.ts'],
+  'bench:page': ['src/tools/bench-page.ts', '--dist', 'dist'],
 }
 
 for (const [name, args] of Object.entries(commands)) {

@@ -6,8 +6,8 @@ import path from 'node:path'
 import { build } from 'esbuild'
 import type { Plugin } from 'vitest/config'
 import type { TestProject, Vitest } from 'vitest/node'
-import { deterministicDirectories } from '../tools/checks/deterministic-directories.mjs'
-import { replaceFile } from '../tools/replace-file.mjs'
+import { deterministicDirectories } from '../tools/checks/deterministic-directories.ts'
+import { replaceFile } from '../tools/replace-file.ts'
 import { assetPlugin } from './asset-plugin.ts'
 
 const src = path.join(import.meta.dirname, '..')

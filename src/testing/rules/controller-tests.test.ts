@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { slowTestFiles } from '../../tools/test-run/tiers.mjs'
+import { slowTestFiles } from '../../tools/test-run/tiers.ts'
 
 const root = path.resolve(import.meta.dirname, '../../..')
 const controllers = 'src/control-plane/controllers'

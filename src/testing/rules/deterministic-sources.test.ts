@@ -4,7 +4,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import ts from 'typescript'
 import { expect, it } from 'vitest'
-import { deterministicDirectories } from '../../tools/checks/deterministic-directories.mjs'
+import { deterministicDirectories } from '../../tools/checks/deterministic-directories.ts'
 
 const src = path.resolve(import.meta.dirname, '../..')
 

@@ -5,7 +5,7 @@ import ts from 'typescript'
 import { expect, it } from 'vitest'
 import { CauseRecord } from '../../sim/causes'
 import { ignoredGap } from '../../std/gap'
-import { deterministicDirectories } from '../../tools/checks/deterministic-directories.mjs'
+import { deterministicDirectories } from '../../tools/checks/deterministic-directories.ts'
 import { assertGapsRecorded } from '../checkers/gap-notices'
 
 const src = path.resolve(import.meta.dirname, '../..')

@@ -1,10 +1,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { loadedBy, readImports } from '../checks/imports.mjs'
+import { loadedBy, readImports } from '../checks/imports.ts'
 import { readManual } from '../manual/pages'
-import { listFiles, root } from '../project-files.mjs'
-import { sourcesOf } from './build.mjs'
+import { listFiles, root } from '../project-files.ts'
+import { sourcesOf } from './build.ts'
 
 const files = listFiles()
 const imports = readImports(files)

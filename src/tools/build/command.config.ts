@@ -3,8 +3,8 @@
 import { defineConfig } from 'vite'
 import { commandDescriptions } from '../plugins/descriptions-plugin.ts'
 import { lessonFiles } from '../plugins/lesson-files-plugin.ts'
-import { packages as descriptionPackages } from './descriptions.mjs'
-import { defineBuild } from './engine-version.mjs'
+import { packages as descriptionPackages } from './descriptions.ts'
+import { defineBuild } from './engine-version.ts'
 import { licenses } from './licenses.ts'
 
 export default defineConfig({

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { descriptionsOf } from './descriptions.mjs'
+import { descriptionsOf } from './descriptions.ts'
 
 it('extracts the descriptions of types and fields from typings', () => {
   const typing = `/**

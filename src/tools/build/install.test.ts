@@ -27,7 +27,7 @@ it('repairs a failed download and an interrupted installation, one command at a 
   fs.writeFileSync(at('package.json'), JSON.stringify(project))
   fs.writeFileSync(at('package-lock.json'), JSON.stringify({ lockfileVersion: 3, packages }))
   await fs.promises.cp(path.join(import.meta.dirname, '..'), at('src/tools'), { recursive: true })
-  const args = ['-e', "import('./src/tools/build/install.mjs').then((m) => m.ensureDependencies())"]
+  const args = ['-e', "import('./src/tools/build/install.ts').then((m) => m.ensureDependencies())"]
   const run = async () => (await promisify(execFile)(process.execPath, args, { cwd, env })).stderr
 
   await expect(run()).rejects.toThrow("npm couldn't download native")

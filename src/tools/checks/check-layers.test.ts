@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { cycleErrors, layerErrors } from './check-layers.mjs'
-import { readImports } from './imports.mjs'
+import { cycleErrors, layerErrors } from './check-layers.ts'
+import { readImports } from './imports.ts'
 
 const graph = new Map([
   ['a', ['b']],

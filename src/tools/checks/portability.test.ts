@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { listFiles, root } from '../project-files.mjs'
+import { listFiles, root } from '../project-files.ts'
 
 const sources = listFiles().filter((file) => /\.[cm]?[jt]sx?$/.test(file))
 const isShipped = (file: string) => /^src\/(tools|hosts)\//.test(file) && !file.includes('.test.')

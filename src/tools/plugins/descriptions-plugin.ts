@@ -2,7 +2,7 @@
 // lazily. The page gets the file's URL with `import url from 'virtual:kubernetes-descriptions'`.
 import fs from 'node:fs'
 import type { Plugin } from 'vite'
-import { descriptionsFile } from '../build/descriptions.mjs'
+import { descriptionsFile } from '../build/descriptions.ts'
 
 const virtualModuleId = 'virtual:kubernetes-descriptions'
 /** Without a filter, the bundler would call into JavaScript for every import. */

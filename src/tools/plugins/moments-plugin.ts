@@ -5,9 +5,9 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { type Plugin, runnerImport } from 'vite'
-import { hashSources } from '../build/build.mjs'
-import { root } from '../project-files.mjs'
-import { replaceFile } from '../replace-file.mjs'
+import { hashSources } from '../build/build.ts'
+import { root } from '../project-files.ts'
+import { replaceFile } from '../replace-file.ts'
 import { textOf } from './engine-prefetch.ts'
 import { lessonFiles } from './lesson-files-plugin.ts'
 import { withOfflineFiles } from './offline.ts'
@@ -114,7 +114,7 @@ async function withScripts<T>(
 
 /**
  * Writes a file for each story into a built page, which may be served meanwhile.
- * @public `record-stories.mjs` calls it.
+ * @public `record-stories.ts` calls it.
  */
 export async function addRecordedStories(dist: string): Promise<void> {
   const read = (file: string) => fs.readFileSync(path.join(dist, file), 'utf8')

@@ -3,7 +3,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Plugin } from 'vite'
-import { pages } from '../build/pages.mjs'
+import { pages } from '../build/pages.ts'
 
 const fileName = 'offline.js'
 

@@ -1,7 +1,7 @@
 // A Vite plugin that splits the page into a few chunks, one for each phase of loading.
 import path from 'node:path'
 import type { Plugin } from 'vite'
-import { pages } from '../build/pages.mjs'
+import { pages } from '../build/pages.ts'
 
 /**
  * The root modules of each chunk. A module goes into the first chunk whose roots reach it through

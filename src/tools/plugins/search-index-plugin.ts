@@ -5,7 +5,7 @@ import path from 'node:path'
 import type { Plugin } from 'vite'
 import { entryOf, type SearchIndexFile, type Subject } from '../../lessons/search/search-index.ts'
 import { terms } from '../../lessons/terms/terms.ts'
-import { root } from '../project-files.mjs'
+import { root } from '../project-files.ts'
 import { summarizeExample } from './example-files-plugin.ts'
 import { fenceOrComment, summarizeLesson } from './lesson-files-plugin.ts'
 

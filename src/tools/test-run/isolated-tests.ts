@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { listFiles, root } from '../project-files.mjs'
+import { listFiles, root } from '../project-files.ts'
 
 /**
  * Matches test code with state that would leak into the next test file, or in from the previous

@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { JSONReport, JSONReportSpec, JSONReportSuite } from '@playwright/test/reporter'
 import { describe, expect, it } from 'vitest'
-import { slowTestFiles, tierProjects } from './tiers.mjs'
+import { slowTestFiles, tierProjects } from './tiers.ts'
 
 const root = path.resolve(import.meta.dirname, '../../..')
 const relative = (file: string): string => path.relative(root, file).replaceAll('\\', '/')

@@ -5,7 +5,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { parse } from 'yaml'
-import { ensureBuilt } from '../../../tools/build/build.mjs'
+import { ensureBuilt } from '../../../tools/build/build.ts'
 import { runSpec } from './run-spec'
 
 const usage = `usage: npm run conformance -- E2E_TEST [--only REGEX] [--jobs 2] [--timeout 700] [--resume] [--list]

@@ -13,11 +13,8 @@ const generatedPath =
 export const unbuiltPath =
   /^src\/testing\/|\.test\.tsx?$|\/(testdata|__snapshots__)\/|\/(README|SPEC)\.md$|\/slow-tests\.txt$/
 
-/**
- * @param {string} [directory] All paths here are relative to the root, with forward slashes.
- * @returns {string[]} Sorted.
- */
-export function listFiles(directory = '') {
+/** Returns sorted paths. All paths here are relative to the root, with forward slashes. */
+export function listFiles(directory = ''): string[] {
   return fs
     .readdirSync(path.join(root, directory), { withFileTypes: true })
     .flatMap((entry) => {
@@ -30,8 +27,6 @@ export function listFiles(directory = '') {
     .sort()
 }
 
-/** @param {string | Buffer} data */
-export const hashOf = (data) => createHash('sha1').update(data).digest('base64url')
+export const hashOf = (data: string | Buffer) => createHash('sha1').update(data).digest('base64url')
 
-/** @param {string} file */
-export const hashFile = (file) => hashOf(fs.readFileSync(path.join(root, file)))
+export const hashFile = (file: string) => hashOf(fs.readFileSync(path.join(root, file)))

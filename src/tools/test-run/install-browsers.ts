@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { root } from '../project-files.mjs'
+import { root } from '../project-files.ts'
 
 /** Debian's packages. Journeys take a quarter less time in the shell, which has no browser UI. */
 const chromiumPackages = ['chromium-headless-shell', 'chromium']
@@ -16,7 +16,7 @@ const chromiumPrograms = [
   '/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge',
 ]
 
-/** @returns {string[]} Where Chrome and Edge install themselves. */
+/** Returns where Chrome and Edge install themselves. */
 const windowsBrowsers = () =>
   ['Google/Chrome/Application/chrome.exe', 'Microsoft/Edge/Application/msedge.exe'].flatMap(
     (program) =>
@@ -25,14 +25,13 @@ const windowsBrowsers = () =>
       ),
   )
 
-/** @type {(program: string) => string | undefined} */
-function findOnPath(program) {
+function findOnPath(program: string) {
   const directories = (process.env.PATH ?? '').split(path.delimiter)
   return directories.map((directory) => path.resolve(directory, program)).find(fs.existsSync)
 }
 
-/** @param {string[]} names Not installed unless this is root on a system with apt. */
-function installDebianPackages(names) {
+/** Does nothing unless this is root on a system with apt. */
+function installDebianPackages(names: string[]) {
   if (process.getuid?.() !== 0 || !findOnPath('apt-get')) return
   const install = `apt-get install -y --no-install-recommends ${names.join(' ')}`
   console.error(`Installing system packages for the journeys: ${install}`)
@@ -46,10 +45,10 @@ export function installOtherBrowsers() {
   installDebianPackages(['firefox-esr', 'webkit2gtk-driver', 'xvfb', 'xauth'])
 }
 
-/** @type {(file: string | undefined) => boolean} Ubuntu's Chromium may only ask for a snap. */
-const runs = (file) => file !== undefined && spawnSync(file, ['--version']).status === 0
+/** Ubuntu's Chromium may only ask for a snap. */
+const runs = (file?: string) => file !== undefined && spawnSync(file, ['--version']).status === 0
 
-/** @returns {string | undefined} Undefined if the system has none, so Playwright uses its own. */
+/** Returns undefined if the system has none, so Playwright uses its own. */
 export function findChromium() {
   if (process.env.KUBARIUM_CHROMIUM) return process.env.KUBARIUM_CHROMIUM
   // On Windows, `--version` opens a window.
@@ -59,7 +58,7 @@ export function findChromium() {
 
 /** Installs Chromium if needed, and returns `findChromium()`. Throws unless it starts. */
 export async function ensureChromium() {
-  const [shell] = chromiumPackages
+  const shell = chromiumPackages[0]!
   // CI has a time limit, so it gets the shell even beside a whole browser.
   if (process.env.CI && !findOnPath(shell)) installDebianPackages([shell])
   for (const name of chromiumPackages) if (!findChromium()) installDebianPackages([name])

@@ -1,7 +1,8 @@
 // Node module hooks for Vite's `?raw` and `?url&inline` imports, for programs that run from source.
 import fs from 'node:fs'
+import type { ResolveHookSync } from 'node:module'
 
-export function resolve(specifier, context, nextResolve) {
+export const resolve: ResolveHookSync = (specifier, context, nextResolve) => {
   const [, file, query] = /^(.*)\?(raw|url&inline)$/.exec(specifier) ?? []
   if (!file) return nextResolve(specifier, context)
   const bytes = fs.readFileSync(new URL(nextResolve(file, context).url))

@@ -1,6 +1,6 @@
-// The import rules, which `check-layers.mjs` enforces: `npm test -- layers`.
-const fs = require('node:fs')
-const path = require('node:path')
+// The import rules, which `check-layers.ts` enforces: `npm test -- layers`.
+import path from 'node:path'
+import { listFiles } from '../project-files.ts'
 
 /**
  * The import table: each component's directory below `src`, and what it may import, types included.
@@ -8,7 +8,7 @@ const path = require('node:path')
  * A row may name only rows below it, so components can't form a cycle. Every component may
  * import `std`.
  */
-const table = {
+const table: Record<string, string[]> = {
   ui: [
     'engine/(client|(attached|waiting)-client|delayed-transport|lab-calls|protocol|request-handler)',
     'engine/(apply-copy|download/(clone|github|own-files|route)|trial-worker)',
@@ -349,7 +349,7 @@ const testFile = '\\.test\\.tsx?$'
  * Expands one of `component`'s entries in the import table to a path below `src`. Throws unless the
  * entry names a component in a lower row.
  */
-function resolveEntry(component, entry) {
+function resolveEntry(component: string, entry: string) {
   const [name, ...modules] = entry.split('/')
   const below = components.slice(components.indexOf(component) + 1)
   const target = below.find((directory) => path.basename(directory) === name)
@@ -362,8 +362,8 @@ function resolveEntry(component, entry) {
  * table also orders those directories.
  */
 function assertRowsAreGrouped() {
-  const tops = components.map((directory) => directory.split('/')[0])
-  const stray = components.find((_, i) => tops.indexOf(tops[i]) < i && tops[i - 1] !== tops[i])
+  const tops = components.map((directory) => directory.split('/')[0]!)
+  const stray = components.find((_, i) => tops.indexOf(tops[i]!) < i && tops[i - 1] !== tops[i])
   if (stray) throw new Error(`In the import table, move ${stray} next to the rows of its siblings.`)
 }
 
@@ -377,9 +377,8 @@ function assertEveryDirectoryIsListed() {
     // The test harness may import anything, and only tests may import it.
     'testing/',
   ]
-  const stray = fs
-    .readdirSync(path.join(__dirname, '../..'), { recursive: true })
-    .map((file) => file.replaceAll(path.sep, '/'))
+  const stray = listFiles('src')
+    .map((file) => file.slice('src/'.length))
     .find((file) => /\.[mc]?[jt]sx?$/.test(file) && !listed.some((start) => file.startsWith(start)))
   if (stray) throw new Error(`src/${stray}: add its directory to the import table or to uiLayers.`)
 }
@@ -433,4 +432,4 @@ const otherRules = [
 ]
 
 /** A rule forbids the imports that match both its sides. */
-module.exports = [...componentRules, ...uiRules, ...otherRules]
+export const rules = [...componentRules, ...uiRules, ...otherRules]

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import fs from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { root } from '../project-files.mjs'
+import { root } from '../project-files.ts'
 
 /** npm writes this list last, so an interrupted installation has none. */
 const installedList = path.join(root, 'node_modules/.package-lock.json')
@@ -13,17 +13,16 @@ const lockFile = path.join(root, 'package-lock.json')
 const mutex = path.join(root, '.cache/installing')
 const mutexTimeoutMs = 10_000
 
-/** @typedef {{ os?: string[], cpu?: string[], libc?: string[] }} Platforms */
-/** @type {(file: string) => Record<string, Platforms & { version: string, optional?: true }>} */
-const readPackages = (file) => JSON.parse(fs.readFileSync(file, 'utf8') || '{}').packages ?? {}
+type Package = { version: string; optional?: true; os?: string[]; cpu?: string[]; libc?: string[] }
+const readPackages = (file: string): Record<string, Package> =>
+  JSON.parse(fs.readFileSync(file, 'utf8') || '{}').packages ?? {}
 
-/** @returns {string[]} Includes this platform's native packages, which are optional to npm. */
-function missingPackages() {
+/** Includes this platform's native packages, which are optional to npm. */
+function missingPackages(): string[] {
   const installed = fs.existsSync(installedList) ? readPackages(installedList) : {}
   const isGlibc =
     process.platform === 'linux' && Object(process.report.getReport()).header.glibcVersionRuntime
-  /** @param {Platforms} platforms */
-  const isNative = ({ os, cpu, libc }) =>
+  const isNative = ({ os, cpu, libc }: Package) =>
     os?.includes(process.platform) &&
     cpu?.includes(process.arch) &&
     (!libc || libc.includes(isGlibc ? 'glibc' : 'musl'))
@@ -34,8 +33,8 @@ function missingPackages() {
   })
 }
 
-/** @param {() => Promise<void>} install Runs alone, because `npm ci` deletes another's files. */
-async function withMutex(install) {
+/** Runs `install` alone, because `npm ci` deletes another's files. */
+async function withMutex(install: () => Promise<void>) {
   const release = () => fs.promises.rm(mutex, { recursive: true, force: true })
   for (let tries = 0; !fs.mkdirSync(mutex, { recursive: true }); tries++) {
     if (tries === 0) console.error('Waiting for another installation to end …')
@@ -49,8 +48,7 @@ async function withMutex(install) {
   await release()
 }
 
-/** @type {(message: string) => never} */
-function fail(message) {
+function fail(message: string): never {
   console.error(message)
   process.exit(1)
 }

@@ -4,10 +4,12 @@
 // fields that are structs.
 import fs from 'node:fs'
 import path from 'node:path'
-import { root } from '../project-files.mjs'
-import { replaceFile } from '../replace-file.mjs'
+import { root } from '../project-files.ts'
+import { replaceFile } from '../replace-file.ts'
 
 export const packages = ['kubernetes-types', '@kubernetes/client-node']
+const typesDirectory = path.join(root, 'node_modules/kubernetes-types')
+const modelsDirectory = path.join(root, 'node_modules/@kubernetes/client-node/dist/gen/models')
 
 const aggregatorPrefix = 'io.k8s.kube-aggregator.pkg.apis.apiregistration.v1.'
 /** The APIService types, which are served in addition to the types in `schema.json`. */
@@ -17,12 +19,13 @@ const aggregatorTypes = ['', 'List', 'Spec', 'Status', 'Condition'].map((end) =>
 const declarationPattern =
   /(?:\/\*\*((?:(?!\*\/)[\s\S])*)\*\/\s*)?(?:export (?:declare )?(?:class|interface|type) (\w+)|\n\s+(?:readonly )?'?([\w$-]+)'?\??:)/g
 
-/**
- * Parses one typings file into `{ Type: { '': 'type description', field: 'field description' } }`.
- */
-export function descriptionsOf(typing) {
-  const types = {}
-  let descriptions = {}
+/** One type's descriptions by field. The key `''` holds the description of the type itself. */
+type Descriptions = Record<string, string>
+
+/** Parses one typings file into the descriptions of each type. */
+export function descriptionsOf(typing: string) {
+  const types: Record<string, Descriptions> = {}
+  let descriptions: Descriptions = {}
   for (const [, comment = '', type, field = ''] of typing.matchAll(declarationPattern)) {
     if (type) {
       descriptions = {}
@@ -35,7 +38,7 @@ export function descriptionsOf(typing) {
   return types
 }
 
-const plainText = (comment) =>
+const plainText = (comment: string) =>
   comment
     .split('\n')
     .map((line) => line.replace(/^\s*\* ?/, '').trimEnd())
@@ -46,15 +49,15 @@ const plainText = (comment) =>
  * Restores the paragraphs and removes the escapes in a description from @kubernetes/client-node,
  * which joins all lines. Two spaces mark a blank line.
  */
-const unfold = (text) => text?.replace(/\\(.)/g, '$1').replace(/(\S) {2}(?=\S)/g, '$1\n\n')
+const unfold = (text?: string) => text?.replace(/\\(.)/g, '$1').replace(/(\S) {2}(?=\S)/g, '$1\n\n')
 
-const collapseWhitespace = (text) => text.replace(/\s+/g, ' ')
+const collapseWhitespace = (text: string) => text.replace(/\s+/g, ' ')
 
 /**
  * Prefers the newer description, unless it is missing or differs from the older one only in
  * whitespace.
  */
-function chooseDescription(older, newer) {
+function chooseDescription(older?: string, newer?: string) {
   const text = unfold(newer)
   return older !== undefined &&
     (text === undefined || collapseWhitespace(older) === collapseWhitespace(text))
@@ -62,37 +65,27 @@ function chooseDescription(older, newer) {
     : text
 }
 
-function readTypes(file) {
+function readTypes(file: string) {
   return fs.existsSync(file) ? descriptionsOf(fs.readFileSync(file, 'utf8')) : {}
 }
 
-/**
- * Returns the descriptions by definition name and field. The key `''` holds the description of the
- * type itself.
- */
+/** Returns the descriptions by definition name. */
 function allDescriptions() {
-  const [typesDirectory, clientDirectory] = packages.map((name) =>
-    path.join(root, 'node_modules', name),
-  )
   const schema = fs.readFileSync(path.join(root, 'src/api/data/schema.json'), 'utf8')
   const { definitions } = JSON.parse(schema)
   const files = new Map()
-  const result = {}
+  const result: Record<string, Descriptions> = {}
   for (const name of [
     ...Object.keys(definitions),
     ...aggregatorTypes.map((one) => aggregatorPrefix + one),
   ]) {
-    const [group, version, type] = name.split('.').slice(-3)
+    const [group = '', version = '', type = ''] = name.split('.').slice(-3)
     const file = path.join(typesDirectory, group, `${version}.d.ts`)
     if (!files.has(file)) files.set(file, readTypes(file))
     const older = files.get(file)[type] ?? {}
-    const newer = readClientDescriptions(path.join(clientDirectory, 'dist/gen/models'), [
-      group,
-      version,
-      type,
-    ])
+    const newer = readClientDescriptions(group, version, type)
     const { properties = {} } = definitions[name] ?? {}
-    const descriptions = {}
+    const descriptions: Descriptions = {}
     for (const field of new Set(['', ...Object.keys(older), ...Object.keys(newer)])) {
       // For a field that refers to a type, @kubernetes/client-node only repeats that type's
       // description.
@@ -112,11 +105,11 @@ function allDescriptions() {
  * `io.k8s.api.core.v1.PodSpec` `V1PodSpec`. If two groups share a type name, the group is a prefix,
  * as in `CoreV1Event`.
  */
-function readClientDescriptions(directory, [group, version, type]) {
-  const capitalize = (word) => word.charAt(0).toUpperCase() + word.slice(1)
+function readClientDescriptions(group: string, version: string, type: string): Descriptions {
+  const capitalize = (word: string) => word.charAt(0).toUpperCase() + word.slice(1)
   const name = `${capitalize(version)}${type}`
   for (const candidate of [name, `${capitalize(group)}${name}`]) {
-    const { [candidate]: descriptions } = readTypes(path.join(directory, `${candidate}.d.ts`))
+    const { [candidate]: descriptions } = readTypes(path.join(modelsDirectory, `${candidate}.d.ts`))
     if (descriptions) return descriptions
   }
   return {}

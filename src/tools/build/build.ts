@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
 import path from 'node:path'
-import { hashFile, hashOf, listFiles, root, unbuiltPath } from '../project-files.mjs'
+import { hashFile, hashOf, listFiles, root, unbuiltPath } from '../project-files.ts'
 
 const builds = {
   page: {
@@ -25,20 +25,18 @@ const builds = {
   },
 }
 
-/** @typedef {keyof typeof builds} Target */
+type Target = keyof typeof builds
 
-/** @type {(target: Target) => string[]} */
-export const sourcesOf = (target) =>
+export const sourcesOf = (target: Target) =>
   listFiles().filter(
     (file) => builds[target].sources.test(file) && (target === 'manual' || !unbuiltPath.test(file)),
   )
 
-/** @type {(target: Target) => string} */
-export const hashSources = (target) =>
+export const hashSources = (target: Target) =>
   hashOf(String(sourcesOf(target).map((file) => file + hashFile(file))))
 
 /** Runs a script, and ends it if this process exits first. */
-async function runNode(what, args) {
+async function runNode(what: string, args: string[]) {
   console.error(`${what} …`)
   const child = spawn(process.execPath, args, {
     cwd: root,
@@ -50,11 +48,8 @@ async function runNode(what, args) {
   if (code !== 0) throw new Error(`${what} failed: see above`)
 }
 
-/**
- * Builds `target` unless it is up to date. A page that was just built has no recorded stories or manual.
- * @param {Target} target
- */
-export async function ensureBuilt(target) {
+/** Builds `target` unless it is up to date. A new page has no recorded stories or manual. */
+export async function ensureBuilt(target: Target) {
   const { output, config } = builds[target]
   const hashFile = path.join(root, '.cache', `built-${target}`)
   const hash = hashSources(target)
@@ -71,7 +66,7 @@ export async function ensureBuilt(target) {
 async function ensureStories() {
   const player = fs.readFileSync(path.join(root, 'dist/player.html'), 'utf8')
   if (player.includes('id="recorded-stories"')) return
-  await runNode("Recording the stories' first pictures", ['src/tools/build/record-stories.mjs'])
+  await runNode("Recording the stories' first pictures", ['src/tools/build/record-stories.ts'])
 }
 
 /** Adds what the built page can start without. */

@@ -3,32 +3,33 @@ import { spawn, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { listFiles, root } from '../project-files.mjs'
-import { ensureChromium, installOtherBrowsers } from './install-browsers.mjs'
-import { tierProjects } from './tiers.mjs'
+import type { JSONReport } from '@playwright/test/reporter'
+import type { JsonTestResult, JsonTestResults } from 'vitest/node'
+import { listFiles, root } from '../project-files.ts'
+import { ensureChromium, installOtherBrowsers } from './install-browsers.ts'
+import { type Tier, tierProjects } from './tiers.ts'
 
-/** @typedef {{ ok: boolean, log: string }} Exit The exit status and the output of a program. */
-/** @typedef {{ passed: number, failed: number, output: string }} Result */
-/**
- * @typedef {object} Options
- * @property {(keyof typeof tierProjects)[]} tiers
- * @property {string} [changedSince] The branch that `--changed` compares with.
- * @property {(message: string) => void} onProgress
- */
+/** The exit status and the output of a program. */
+type Exit = { ok: boolean; log: string }
+export type Result = { passed: number; failed: number; output: string }
+interface Options {
+  tiers: Tier[]
+  /** The branch that `--changed` compares with. */
+  changedSince?: string
+  onProgress: (message: string) => void
+}
 
 const cache = path.join(root, '.cache')
-const progressReporter = path.join(import.meta.dirname, 'progress-reporter.mjs')
+const progressReporter = path.join(import.meta.dirname, 'progress-reporter.ts')
 
 fs.mkdirSync(cache, { recursive: true })
 
-/**
- * Runs a program, with its output in .cache/NAME.log. A relative path starts at node_modules.
- * @param {string} name
- * @param {string[]} command
- * @param {{ env?: object, onProgress?: Options['onProgress'] }} [options]
- * @returns {Promise<Exit>}
- */
-async function run(name, [program, ...args], { env, onProgress } = {}) {
+/** Runs a program, with its output in .cache/NAME.log. A relative path starts at node_modules. */
+async function run(
+  name: string,
+  [program = '', ...args]: string[],
+  { env, onProgress }: { env?: object; onProgress?: Options['onProgress'] } = {},
+): Promise<Exit> {
   const logFile = path.join(cache, `${name}.log`)
   const output = fs.openSync(logFile, 'w')
   const script = path.resolve(root, 'node_modules', program)
@@ -43,17 +44,15 @@ async function run(name, [program, ...args], { env, onProgress } = {}) {
   return { ok: code === 0, log: fs.readFileSync(logFile, 'utf8') }
 }
 
-/** @type {(exit: Exit) => Result} Counts a program as one test. */
-const countExit = ({ ok, log }) => ({ passed: Number(ok), failed: Number(!ok), output: log })
+/** Counts a program as one test. */
+const countExit = ({ ok, log }: Exit) => ({ passed: Number(ok), failed: Number(!ok), output: log })
 
-/**
- * Runs a test runner and counts from its JSON report. Any bad exit counts as at least one failure.
- * @param {string} reportFile
- * @param {() => Promise<Exit>} start
- * @param {(report: any) => Omit<Result, 'output'>} count
- * @returns {Promise<Result>}
- */
-async function countReport(reportFile, start, count) {
+/** Runs a test runner and counts from its JSON report. A bad exit counts as at least one failure. */
+async function countReport<Report>(
+  reportFile: string,
+  start: () => Promise<Exit>,
+  count: (report: Report) => Omit<Result, 'output'>,
+): Promise<Result> {
   await fs.promises.rm(reportFile, { force: true })
   const exit = await start()
   if (!fs.existsSync(reportFile)) return { passed: 0, failed: 1, output: exit.log }
@@ -61,11 +60,10 @@ async function countReport(reportFile, start, count) {
   return { ...counts, failed: Math.max(counts.failed, Number(!exit.ok)), output: exit.log }
 }
 
-const projectFlags = (tiers, runner) =>
+const projectFlags = (tiers: Tier[], runner: 'vitest' | 'playwright') =>
   tiers.flatMap((tier) => tierProjects[tier][runner]).map((name) => `--project=${name}`)
 
-/** @type {Promise<Exit> | undefined} */
-let build
+let build: Promise<Exit> | undefined
 /** Builds the page and the command, once. */
 export function startBuild() {
   build ??= run('build', [path.join(import.meta.dirname, '../prepare.mjs')], {
@@ -74,8 +72,7 @@ export function startBuild() {
   return build
 }
 
-/** @type {(name: string, config: string, flags: string[], options: Options) => Promise<Result>} */
-async function playwright(name, config, flags, { onProgress }) {
+async function playwright(name: string, config: string, flags: string[], { onProgress }: Options) {
   const built = await startBuild()
   if (!built.ok) return countExit(built)
   const reportFile = path.join(cache, `${name}.json`)
@@ -85,12 +82,11 @@ async function playwright(name, config, flags, { onProgress }) {
   return countReport(
     reportFile,
     () => run(name, command, { env, onProgress }),
-    ({ stats }) => ({ passed: stats.expected, failed: stats.unexpected }),
+    ({ stats }: JSONReport) => ({ passed: stats.expected, failed: stats.unexpected }),
   )
 }
 
-/** @type {(options: Options) => Promise<Result>} */
-function unit({ tiers, changedSince, onProgress }) {
+function unit({ tiers, changedSince, onProgress }: Options) {
   const reportFile = path.join(cache, 'vitest.json')
   const command = [
     'vitest/vitest.mjs',
@@ -101,15 +97,15 @@ function unit({ tiers, changedSince, onProgress }) {
     `--outputFile.json=${reportFile}`,
   ]
   const start = () => run('unit', command, { onProgress })
-  return countReport(reportFile, start, (report) => {
-    const failedToLoad = (file) => file.status === 'failed' && file.assertionResults.length === 0
+  return countReport(reportFile, start, (report: JsonTestResults) => {
+    const failedToLoad = (file: JsonTestResult) =>
+      file.status === 'failed' && file.assertionResults.length === 0
     const failed = report.numFailedTests + report.testResults.filter(failedToLoad).length
     return { passed: report.numPassedTests, failed }
   })
 }
 
-/** @type {(options: Options) => Promise<Result>} */
-async function lint({ changedSince }) {
+async function lint({ changedSince }: Options) {
   // Biome's `--changed` sees only commits, so an uncommitted edit gets all files checked.
   const isCommitted = () => spawnSync('git', ['status', '-s'], { cwd: root }).stdout.length === 0
   const files =
@@ -120,8 +116,8 @@ async function lint({ changedSince }) {
   return countExit(await run('lint', ['@biomejs/biome/bin/biome', ...options]))
 }
 
-/** @type {Record<string, (options: Options) => Promise<Result>>} In the order of their results. */
-export const steps = {
+/** The steps, in the order of their results. */
+export const steps: Record<string, (options: Options) => Promise<Result>> = {
   // The compiler itself checks only what has changed.
   async types() {
     // Checkers repeat each other's work, so more than one pays off only with idle CPUs.
@@ -131,8 +127,8 @@ export const steps = {
   },
   lint,
   async layers() {
-    const { layerErrors } = await import('../checks/check-layers.mjs')
-    const { readImports } = await import('../checks/imports.mjs')
+    const { layerErrors } = await import('../checks/check-layers.ts')
+    const { readImports } = await import('../checks/imports.ts')
     const errors = layerErrors(readImports(listFiles()))
     return countExit({ ok: errors.length === 0, log: errors.map((text) => `${text}\n\n`).join('') })
   },

@@ -1,8 +1,8 @@
 // Benchmarks the built page in Chromium: `npm run bench:page [-- GROUP …]`.
-import { ensureAllBuilt } from './build/build.mjs'
-import { ensureDependencies } from './build/install.mjs'
-import { runTypeScript } from './setup.mjs'
-import { ensureChromium } from './test-run/install-browsers.mjs'
+import { ensureAllBuilt } from './build/build.ts'
+import { ensureDependencies } from './build/install.ts'
+import { runTypeScript } from './setup.ts'
+import { ensureChromium } from './test-run/install-browsers.ts'
 
 const args = process.argv.slice(2)
 await ensureDependencies()

@@ -2,8 +2,8 @@
 import module from 'node:module'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import * as assetHooks from './asset-hooks.mjs'
-import { root } from './project-files.mjs'
+import * as assetHooks from './asset-hooks.ts'
+import { root } from './project-files.ts'
 
 /** The parent's process ID, read at startup because the parent may exit during a long setup. */
 const parentPid = process.ppid
@@ -11,9 +11,8 @@ const parentPid = process.ppid
 /**
  * Runs one of the project's TypeScript programs in this process, so that killing the command also
  * kills the program. A child process would keep running and hold its port.
- * @type {(entry: string, args: string[]) => Promise<void>}
  */
-export async function runTypeScript(entry, args) {
+export async function runTypeScript(entry: string, args: string[]): Promise<void> {
   exitWithNpm()
   const { register } = await import('tsx/esm/api')
   const file = path.join(root, entry)
@@ -37,6 +36,6 @@ function isParentRunning() {
   try {
     return process.ppid === parentPid && process.kill(parentPid, 0)
   } catch (error) {
-    return /** @type {NodeJS.ErrnoException} */ (error).code !== 'ESRCH'
+    return (error as NodeJS.ErrnoException).code !== 'ESRCH'
   }
 }

@@ -1,15 +1,16 @@
-// `npm test -- layers`: checks the imports in `src` against `layers.cjs`, and for cycles.
+// `npm test -- layers`: checks the imports in `src` against `layers.ts`, and for cycles.
 import fs from 'node:fs'
 import { isBuiltin } from 'node:module'
 import path from 'node:path'
-import { root } from '../project-files.mjs'
-import rules from './layers.cjs'
+import { root } from '../project-files.ts'
+import type { Import } from './imports.ts'
+import { rules } from './layers.ts'
 
 /**
  * The cycles through type imports that remain: one file of each, and its number of files. The numbers should only
  * fall.
  */
-const knownCycles = {
+const knownCycles: Record<string, number> = {
   'src/api/cel/cel.ts': 10,
   'src/cluster/cluster.ts': 11,
   'src/hosts/server/export-site.ts': 2,
@@ -31,21 +32,18 @@ const knownCycles = {
 }
 
 const advice =
-  'Move what these files share, usually a type, into a file that imports none of them. If the cycle only moved, correct knownCycles in src/tools/checks/check-layers.mjs.'
+  'Move what these files share, usually a type, into a file that imports none of them. If the cycle only moved, correct knownCycles in src/tools/checks/check-layers.ts.'
 
-/** @typedef {Map<string, string[]>} Graph The files that each file imports. */
+/** The files that each file imports. */
+type Graph = Map<string, string[]>
 
-/**
- * Returns the groups of files that all reach each other, by Tarjan's algorithm.
- * @param {Graph} graph
- * @returns {string[][]}
- */
-function findCycles(graph) {
-  const cycles = []
-  const stack = []
+/** Returns the groups of files that all reach each other, by Tarjan's algorithm. */
+function findCycles(graph: Graph) {
+  const cycles: string[][] = []
+  const stack: string[] = []
   /** The lowest stack position that each visited file reaches. Infinity once it is in a group. */
   const lowest = new Map()
-  function visit(file) {
+  function visit(file: string) {
     const position = stack.push(file) - 1
     lowest.set(file, position)
     for (const imported of graph.get(file) ?? []) {
@@ -61,13 +59,8 @@ function findCycles(graph) {
   return cycles
 }
 
-/**
- * Returns a message for each cycle that is new, has grown, or has shrunk.
- * @param {Graph} graph
- * @param {Record<string, number>} known
- * @returns {string[]}
- */
-export function cycleErrors(graph, known) {
+/** Returns a message for each cycle that is new, has grown, or has shrunk. */
+export function cycleErrors(graph: Graph, known: Record<string, number>): string[] {
   const cycles = findCycles(graph)
   const grown = cycles.flatMap((files) => {
     const allowed = Math.max(...files.map((file) => known[file] ?? 0))
@@ -83,48 +76,39 @@ export function cycleErrors(graph, known) {
     const size = cycles.find((files) => files.includes(file))?.length ?? 0
     if (size >= allowed) return []
     const action = size > 0 ? `Lower its number to ${size}` : 'Delete its line'
-    return `The import cycle of ${file} shrank. ${action} in src/tools/checks/check-layers.mjs.`
+    return `The import cycle of ${file} shrank. ${action} in src/tools/checks/check-layers.ts.`
   })
   return [...grown, ...shrunk]
 }
 
-/** @typedef {import('./imports.mjs').Import} Import */
-
 /** Returns the match of one side of a rule. `group` replaces `$1` in its patterns. */
-function matchSide(side, file, group = '') {
+function matchSide(side: { path: string; pathNot?: string | string[] }, file: string, group = '') {
   const match = file.match(side.path)
   return match && !file.match([side.pathNot].flat().join('|').replace('$1', group) || '^$') && match
 }
 
-/** @param {Import} imported */
-function exists({ to, target }) {
+function exists({ to, target }: Import) {
   if (target !== 'package') return target === 'file'
   const name = to.split('/', to.startsWith('@') ? 2 : 1).join('/')
-  const isInstalled = (scope) => fs.existsSync(path.join(root, 'node_modules', scope, name))
+  const isInstalled = (scope: string) => fs.existsSync(path.join(root, 'node_modules', scope, name))
   return isBuiltin(to) || to.startsWith('virtual:') || ['', '@types'].some(isInstalled)
 }
 
-/** @type {(from: string, imports: Import[]) => string[]} */
-function violationsOf(from, imports) {
+function violationsOf(from: string, imports: Import[]): string[] {
   const missing = imports.filter((imported) => !exists(imported))
   const targets = [...new Set(imports.map(({ to }) => to))]
   const forbidden = rules.flatMap((rule) => {
     const match = matchSide(rule.from, from)
-    return (match ? targets : [])
-      .filter((to) => matchSide(rule.to, to, match[1]))
+    return targets
+      .filter((to) => match && matchSide(rule.to, to, match[1]))
       .map((to) => `${from} imports ${to}\n  ${rule.name}: ${rule.comment}`)
   })
   return [...missing.map(({ to }) => `${from} imports ${to}, which does not exist.`), ...forbidden]
 }
 
-/**
- * @param {Map<string, Import[]>} imports
- * @param {Record<string, number>} [known]
- * @returns {string[]}
- */
-export function layerErrors(imports, known = knownCycles) {
+export function layerErrors(imports: Map<string, Import[]>, known = knownCycles): string[] {
   const inSource = [...imports].filter(([file]) => file.startsWith('src/'))
-  const graphOf = (modules, ignoredKinds) =>
+  const graphOf = (modules: [string, Import[]][], ignoredKinds: Import['kind'][]) =>
     new Map(
       modules.map(([file, all]) => [
         file,

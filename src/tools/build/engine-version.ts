@@ -3,15 +3,15 @@
 import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
-import { deterministicDirectories } from '../checks/deterministic-directories.mjs'
-import { listFiles, root, unbuiltPath } from '../project-files.mjs'
-import { packages as described } from './descriptions.mjs'
+import { deterministicDirectories } from '../checks/deterministic-directories.ts'
+import { listFiles, root, unbuiltPath } from '../project-files.ts'
+import { packages as described } from './descriptions.ts'
 
 const importPattern = /^(?:import|export|\}) .*from '(@[^/']+\/[^/']+|[^./'][^/']*)/gm
 /** Code, its data, and the files of Helm's built-in charts. */
 const sourcePattern = /\.(ts|js|jq|json)$|\/helm\/bundled\//
 
-const sourcesIn = (directory) =>
+const sourcesIn = (directory: string) =>
   listFiles(directory).filter((file) => sourcePattern.test(file) && !unbuiltPath.test(file))
 
 function engineVersion() {
@@ -26,7 +26,7 @@ function engineVersion() {
       const text = fs.readFileSync(path.join(root, file), 'utf8').replaceAll('\r\n', '\n')
       hash.update(file)
       hash.update(text)
-      for (const [, found] of text.matchAll(importPattern)) packages.add(found)
+      for (const [, found] of text.matchAll(importPattern)) packages.add(found!)
     }
   }
   const lock = JSON.parse(fs.readFileSync(path.join(root, 'package-lock.json'), 'utf8'))
@@ -42,7 +42,7 @@ export function buildVariables() {
 }
 
 /** Returns Vite's `define` for `buildVariables`. `scope` is `process.env` or `import.meta.env`. */
-export function defineBuild(scope) {
+export function defineBuild(scope: string) {
   const entries = Object.entries(buildVariables())
   return Object.fromEntries(
     entries.map(([name, text]) => [`${scope}.${name}`, JSON.stringify(text)]),

@@ -1,8 +1,8 @@
 // Checks that runs replay identically in Node and in browsers: `npm run browsers [-- --journals N
 // --browser NAME]`.
-import { ensureAllBuilt } from './build/build.mjs'
-import { ensureDependencies } from './build/install.mjs'
-import { runTypeScript } from './setup.mjs'
+import { ensureAllBuilt } from './build/build.ts'
+import { ensureDependencies } from './build/install.ts'
+import { runTypeScript } from './setup.ts'
 
 await ensureDependencies()
 await ensureAllBuilt()

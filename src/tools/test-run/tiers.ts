@@ -13,6 +13,8 @@ export const slowTestFiles = fs
   .trim()
   .split(/\s+/)
 
+export type Tier = 'quick' | 'slow'
+
 /** Each tier's projects in vitest.config.ts and in e2e/playwright.config.ts. */
 export const tierProjects = {
   quick: { vitest: ['quick', 'quick-isolated'], playwright: ['smoke'] },
