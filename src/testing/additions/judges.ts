@@ -112,7 +112,7 @@ export function visitWebApps(c: Scenario): void {
       )
     for (const { metadata, spec } of services) {
       if (/NodePort|LoadBalancer/.test(spec.type ?? ''))
-        expectAnswer('outside', `http://${metadata.name}.${namespace}/`)
+        expectAnswer('outside', `http://${metadata.name}.${namespace}:${spec.ports?.[0]?.port}/`)
       for (const ingress of c.list(INGRESSES, namespace)) {
         const { host, http } = ingress.spec?.rules?.[0] ?? {}
         if (host && http?.paths[0]?.backend.service?.name === metadata.name)
