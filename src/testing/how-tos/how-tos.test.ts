@@ -90,8 +90,8 @@ it('Adding a panel: it shows the count, and stays folded after a reload', async 
   }
   onTestFinished(async () => {
     for (const root of roots) root.unmount()
-    // React's scheduler reads `window` in the task that follows.
-    await new Promise(setImmediate)
+    // React's scheduler reads `window` in its next tasks, and on a busy machine yields after each.
+    for (let turn = 0; turn < 20; turn++) await new Promise(setImmediate)
     await browser.teardown(globalThis)
   })
 
