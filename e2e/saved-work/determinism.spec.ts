@@ -1,22 +1,14 @@
 import path from 'node:path'
 import vm from 'node:vm'
 import { expect, test } from '@playwright/test'
-import { build } from 'esbuild'
-import { assetPlugin } from '../../src/testing/asset-plugin'
+import { bundle } from '../../src/testing/bundle'
 
 const entry = path.join(import.meta.dirname, '../../src/testing/determinism/replay.ts')
 const seed = 5
 
 test('the same seed gives the same trace in Node and in Chromium', async ({ page }) => {
-  const bundle = await build({
-    entryPoints: [entry],
-    bundle: true,
-    plugins: [assetPlugin],
-    format: 'iife',
-    globalName: 'kubarium',
-    write: false,
-  })
-  const script = bundle.outputFiles[0]?.text ?? ''
+  const output = { format: 'iife', name: 'kubarium' } as const
+  const { code: script } = await bundle({ input: entry, platform: 'browser', output })
   // These are the only host globals that the engine's libraries need. A contextified global
   // object would slow down every use of a built-in.
   const host = Object.assign(vm.createContext(vm.constants.DONT_CONTEXTIFY), {

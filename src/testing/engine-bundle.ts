@@ -3,12 +3,11 @@
 // This file has both a Vite plugin and a `globalSetup` of Vitest.
 import fs from 'node:fs'
 import path from 'node:path'
-import { build } from 'esbuild'
 import type { Plugin } from 'vitest/config'
 import type { TestProject, Vitest } from 'vitest/node'
 import { deterministicDirectories } from '../tools/checks/deterministic-directories.ts'
 import { replaceFile } from '../tools/replace-file.ts'
-import { assetPlugin } from './asset-plugin.ts'
+import { bundle } from './bundle.ts'
 
 const src = path.join(import.meta.dirname, '..')
 const bundleFile = path.join(src, '../.cache/engine.cjs')
@@ -34,21 +33,15 @@ export async function setup(project: TestProject): Promise<void> {
   if (!usesBundle(project.vitest)) return
   const ids = listModules().map((id) => JSON.stringify(id))
   const contents = ids.map((id) => `exports[${id}] = () => require(${id})`).join('\n')
-  const { outputFiles } = await build({
-    stdin: { contents, resolveDir: src },
-    outfile: bundleFile,
-    write: false,
-    bundle: true,
-    format: 'cjs',
-    platform: 'node',
-    // As in an ES module, a write to a frozen object must throw.
-    banner: { js: "'use strict';" },
-    sourcemap: true,
-    sourcesContent: false,
-    logLevel: 'silent',
-    plugins: [assetPlugin],
+  const input = path.join(src, 'engine-modules.cjs')
+  const { code, map } = await bundle({
+    input,
+    files: new Map([[input, contents]]),
+    treeshake: false,
+    output: { file: bundleFile, format: 'cjs', sourcemap: true, sourcemapExcludeSources: true },
   })
-  for (const output of outputFiles) replaceFile(output.path, output.contents)
+  replaceFile(bundleFile, code)
+  replaceFile(`${bundleFile}.map`, String(map))
 }
 
 /** Replaces each bundled module with one that has the same exports, from the bundle. */

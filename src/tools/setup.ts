@@ -2,7 +2,6 @@
 import module from 'node:module'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import * as assetHooks from './asset-hooks.ts'
 import { root } from './project-files.ts'
 
 /** The parent's process ID, read at startup because the parent may exit during a long setup. */
@@ -14,11 +13,12 @@ const parentPid = process.ppid
  */
 export async function runTypeScript(entry: string, args: string[]): Promise<void> {
   exitWithNpm()
-  const { register } = await import('tsx/esm/api')
+  // This module imports an installed package.
+  const hooks = await import('./module-hooks.ts')
   const file = path.join(root, entry)
   process.argv = [process.execPath, file, ...args]
-  register()
-  module.registerHooks(assetHooks)
+  module.setSourceMapsSupport(true)
+  module.registerHooks(hooks)
   await import(pathToFileURL(file).href)
 }
 

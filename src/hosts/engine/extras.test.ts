@@ -1,4 +1,3 @@
-import { build } from 'esbuild'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { celModule } from '../../api/cel/cel-module'
 import { kubectlModule, shellModules } from '../../cli/workstation/shell-modules'
@@ -7,8 +6,9 @@ import { shellPath } from '../../lab/lab'
 import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec/spec'
 import { LazyModule } from '../../sim/lazy-module'
 import { millis } from '../../sim/time'
-import { assetPlugin } from '../../testing/asset-plugin'
 import { createCluster } from '../../testing/fixtures/create-cluster'
+import { loadedBy, readImports } from '../../tools/checks/imports.ts'
+import { listFiles } from '../../tools/project-files.ts'
 import { Engine } from './engine'
 
 const onFailure = (message: string) => expect.fail(message)
@@ -202,22 +202,14 @@ it('reports a lazy module that fails to load', async () => {
   expect(failures).toEqual(['a part of the engine could not be loaded: Error: no network'])
 })
 
-it("keeps kubectl, shells, images and add-ons out of the worker's first script", async () => {
+it("keeps kubectl, shells, images and add-ons out of the worker's first script", () => {
   const entry = 'src/hosts/engine/engine.worker.ts'
-  const { metafile } = await build({
-    entryPoints: [entry],
-    bundle: true,
-    plugins: [assetPlugin],
-    format: 'esm',
-    external: ['virtual:*'],
-    metafile: true,
-    write: false,
-  })
+  const importsByFile = readImports(listFiles('src'))
+  const files = [...loadedBy(importsByFile, [entry])]
   const firstScript = new Set([entry])
   for (const file of firstScript) {
-    for (const { kind, path } of metafile.inputs[file]?.imports ?? []) {
-      if (kind === 'import-statement') firstScript.add(path)
-    }
+    for (const { kind, to } of importsByFile.get(file) ?? [])
+      if (kind === 'static') firstScript.add(to)
   }
   const extraParts = [
     'src/cluster/extras.ts',
@@ -233,17 +225,13 @@ it("keeps kubectl, shells, images and add-ons out of the worker's first script",
   ]
   for (const part of extraParts) {
     const isInPart = (file: string) => file.startsWith(part)
-    expect(Object.keys(metafile.inputs).some(isInPart), `${part} exists`).toBe(true)
+    expect(files.some(isInPart), `${part} exists`).toBe(true)
     expect([...firstScript].filter(isInPart)).toEqual([])
   }
   // A static import of a lazy module would put it into the first script or the extras.
-  const imports = Object.values(metafile.inputs).flatMap((input) => input.imports)
-  const lazy = new Set(
-    imports.filter(({ kind }) => kind === 'dynamic-import').map(({ path }) => path),
-  )
-  expect(imports.filter(({ kind, path }) => kind === 'import-statement' && lazy.has(path))).toEqual(
-    [],
-  )
+  const imports = files.flatMap((file) => importsByFile.get(file) ?? [])
+  const lazy = new Set(imports.filter(({ kind }) => kind === 'dynamic').map(({ to }) => to))
+  expect(imports.filter(({ kind, to }) => kind === 'static' && lazy.has(to))).toEqual([])
 })
 
 it('does not report the clock as paused during the boot', () => {

@@ -139,8 +139,6 @@ export async function openBlankPage({ browser, origin, ...setup }: OpenPageOptio
   })
   page.setDefaultTimeout(120_000)
   page.on('pageerror', (error) => console.error(`page: ${error.message}`))
-  // tsx wraps inner functions in a `__name` helper, which doesn't exist in the page.
-  await page.addInitScript('globalThis.__name = (what) => what')
   await page.addInitScript(installHooks, {
     ...setup,
     // Auto's holds are deliberate, and would hide how long the work takes.

@@ -1,5 +1,6 @@
+import { execSync } from 'node:child_process'
 import { pathToFileURL } from 'node:url'
-import { bundleForNode } from './bundle'
+import { bundleForNode, repositoryRoot } from './bundle'
 import { fleet, fleetImage } from './fleet'
 import { type Measurement, measureCost, measureRepeatedly } from './measurement'
 
@@ -29,14 +30,23 @@ interface Webernetes {
   readonly BaseImage: WebernetesImage
 }
 
+const version = '0.3.5'
 const timeoutMs = 180_000
 
 /**
- * Bundles webernetes before importing it, because plain Node can't resolve its imports, which have
- * no file extensions.
+ * Installs webernetes into .cache, and bundles it before importing it, because plain Node can't
+ * resolve its imports, which have no file extensions.
  */
 async function loadWebernetes(): Promise<Webernetes> {
-  const outfile = await bundleForNode('node_modules/@ngrok/webernetes/dist/index.js', 'rival.mjs')
+  const flags = '--prefix .cache/rival --prefer-offline --ignore-scripts --no-audit --no-fund'
+  execSync(`npm install ${flags} @ngrok/webernetes@${version}`, {
+    cwd: repositoryRoot(),
+    stdio: ['ignore', 2, 2],
+  })
+  const outfile = await bundleForNode(
+    '.cache/rival/node_modules/@ngrok/webernetes/dist/index.js',
+    'rival.mjs',
+  )
   return (await import(pathToFileURL(outfile).href)) as Webernetes
 }
 

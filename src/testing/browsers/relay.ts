@@ -3,7 +3,7 @@ import { createServer, type RequestListener, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
-import { build } from 'esbuild'
+import { bundle } from '../bundle'
 import type { ReplayResult, ReplayTask } from './task'
 
 /**
@@ -21,23 +21,13 @@ const html =
 
 /** Bundles `page.ts`, so that it starts the built worker at `workerUrl`. */
 async function bundlePage(workerUrl: string): Promise<string> {
-  const bundle = await build({
-    entryPoints: [path.join(import.meta.dirname, 'page.ts')],
-    bundle: true,
-    format: 'esm',
-    write: false,
-    plugins: [
-      {
-        name: 'worker-url',
-        setup: (bundler) =>
-          bundler.onLoad({ filter: /\.worker\.ts$/ }, () => ({
-            contents: workerUrl,
-            loader: 'text',
-          })),
-      },
-    ],
+  const worker = path.join(import.meta.dirname, '../../hosts/engine/engine.worker?worker&url')
+  const { code } = await bundle({
+    input: path.join(import.meta.dirname, 'page.ts'),
+    platform: 'browser',
+    files: new Map([[worker, `export default ${JSON.stringify(workerUrl)}`]]),
   })
-  return bundle.outputFiles[0]?.text ?? ''
+  return code
 }
 
 type Files = { readonly [url: string]: readonly [type: string, content: string] }

@@ -2,9 +2,10 @@
 // `tsconfig.engine.json` lists the directories.
 import fs from 'node:fs'
 import path from 'node:path'
-import ts from 'typescript'
+import * as ts from 'typescript/ast'
 import { expect, it } from 'vitest'
 import { deterministicDirectories } from '../../tools/checks/deterministic-directories.ts'
+import { lineOf, parseSource } from './syntax-tree'
 
 const src = path.resolve(import.meta.dirname, '../..')
 
@@ -58,18 +59,15 @@ function adviceFor(node: ts.Node): string | undefined {
 
 function hostDependencies(name: string, text: string): string[] {
   if (!suspectWords.test(text)) return []
-  const file = ts.createSourceFile(name, text, ts.ScriptTarget.Latest)
+  const file = parseSource(name, text)
   const found: string[] = []
   const visit = (node: ts.Node): void => {
     if (ts.isTypeReferenceNode(node) && hostInterfaces.includes(name)) return
     const advice = adviceFor(node)
-    if (advice) {
-      const { line } = file.getLineAndCharacterOfPosition(node.getStart(file))
-      found.push(`${name}:${line + 1}: ${advice}`)
-    }
+    if (advice) found.push(`${name}:${lineOf(node)}: ${advice}`)
     // Skip property names, which may match a banned global, as the HTTP header `Date` does.
     const isProperty = ts.isPropertyAssignment(node) || ts.isPropertyAccessExpression(node)
-    ts.forEachChild(node, (child) => {
+    node.forEachChild((child) => {
       if (!(isProperty && child === node.name && ts.isIdentifier(child))) visit(child)
     })
   }

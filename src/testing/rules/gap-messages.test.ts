@@ -1,12 +1,13 @@
 // A message that admits a gap must be part of a `Gap`, so that the code that prints it can record it.
 import fs from 'node:fs'
 import path from 'node:path'
-import ts from 'typescript'
+import * as ts from 'typescript/ast'
 import { expect, it } from 'vitest'
 import { CauseRecord } from '../../sim/causes'
 import { ignoredGap } from '../../std/gap'
 import { deterministicDirectories } from '../../tools/checks/deterministic-directories.ts'
 import { assertGapsRecorded } from '../checkers/gap-notices'
+import { lineOf, parseSource } from './syntax-tree'
 
 const src = path.resolve(import.meta.dirname, '../..')
 
@@ -29,7 +30,7 @@ const tag = 'not simulated'
 
 /** Returns the lines of the strings with "simulate" that are outside a call or a function named `…Gap`. */
 function bareMessages(name: string, text: string): number[] {
-  const file = ts.createSourceFile(name, text, ts.ScriptTarget.Latest, true)
+  const file = parseSource(name, text)
   const makesGap = (node: ts.Node): boolean => {
     if (ts.isImportDeclaration(node) || ts.isTypeNode(node)) return true
     const isNamed = ts.isFunctionDeclaration(node) || ts.isVariableDeclaration(node)
@@ -41,8 +42,8 @@ function bareMessages(name: string, text: string): number[] {
     if (makesGap(node)) return
     const isText = ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node)
     if (isText && /\bsimulate[ds]?\b/.test(node.text) && /\s/.test(node.text) && node.text !== tag)
-      lines.push(file.getLineAndCharacterOfPosition(node.getStart()).line + 1)
-    ts.forEachChild(node, visit)
+      lines.push(lineOf(node))
+    node.forEachChild(visit)
   }
   visit(file)
   return lines

@@ -1,8 +1,9 @@
 // The native `RegExp` backtracks without a limit. Patterns from users go to `src/std/regex` instead.
 import fs from 'node:fs'
 import path from 'node:path'
-import ts from 'typescript'
+import * as ts from 'typescript/ast'
 import { expect, it } from 'vitest'
+import { descendantsOf, lineOf, parseSource } from './syntax-tree'
 
 const src = path.resolve(import.meta.dirname, '../..')
 
@@ -38,13 +39,7 @@ const isRegExpCall = (node: ts.Node): boolean =>
  * come from a user.
  */
 function dynamicPatterns(name: string, text: string): number[] {
-  const file = ts.createSourceFile(name, text, ts.ScriptTarget.Latest, true)
-  const nodes: ts.Node[] = []
-  const collect = (node: ts.Node): void => {
-    nodes.push(node)
-    ts.forEachChild(node, collect)
-  }
-  collect(file)
+  const nodes = descendantsOf(parseSource(name, text))
   const isRegExp = (node: ts.Node | undefined): boolean => {
     if (!node) return false
     if (ts.isElementAccessExpression(node)) return isRegExp(node.expression)
@@ -63,17 +58,17 @@ function dynamicPatterns(name: string, text: string): number[] {
   const isDynamic = (node: ts.Node): boolean => {
     if (isRegExpCall(node)) {
       return (
-        ts.findAncestor(node, (node) => ts.isFunctionLike(node) || ts.isClassLike(node)) !==
-        undefined
+        ts.findAncestor(
+          node,
+          (node) => ts.isFunctionLike(node) || ts.isClassLikeDeclaration(node),
+        ) !== undefined
       )
     }
     if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return false
     const { arguments: args, expression } = node
     return compilingMethods.has(expression.name.text) && args.length === 1 && !isRegExp(args[0])
   }
-  return nodes
-    .filter(isDynamic)
-    .map((node) => file.getLineAndCharacterOfPosition(node.getStart()).line + 1)
+  return nodes.filter(isDynamic).map(lineOf)
 }
 
 it.each([

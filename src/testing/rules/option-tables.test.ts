@@ -3,7 +3,7 @@
 
 import fs from 'node:fs'
 import path from 'node:path'
-import ts from 'typescript'
+import * as ts from 'typescript/ast'
 import { expect, it } from 'vitest'
 import { optionEntries, optionNames } from '../../api/machinery/not-simulated'
 import { unreadFlags } from '../../cli/login/etcd/command-line'
@@ -13,21 +13,12 @@ import { curlSupport } from '../../userland/shell/programs/network/curl/options'
 import { digSupport } from '../../userland/shell/programs/network/dig'
 import { opensslSupport } from '../../userland/shell/programs/network/openssl/openssl'
 import { sourceFilesAt, unreadOptions } from './option-reads'
-
-function descendantsOf(root: ts.Node): ts.Node[] {
-  const nodes: ts.Node[] = []
-  const collect = (node: ts.Node): void => {
-    nodes.push(node)
-    ts.forEachChild(node, collect)
-  }
-  collect(root)
-  return nodes
-}
+import { descendantsOf, lineOf, parseSource } from './syntax-tree'
 
 function propertyOf(node: ts.Node | undefined, name: string): ts.Expression | undefined {
   if (!node || !ts.isObjectLiteralExpression(node)) return undefined
-  const found = node.properties.find((property) => property.name?.getText() === name)
-  return found && ts.isPropertyAssignment(found) ? found.initializer : undefined
+  const assignments = node.properties.filter(ts.isPropertyAssignment)
+  return assignments.find((property) => property.name.getText() === name)?.initializer
 }
 
 /** Returns the literal text of a string or a template, without its substitutions. */
@@ -44,9 +35,11 @@ const textOf = (node: ts.Node | undefined): string =>
 function acceptedOptions(table: ts.Node | undefined): string[] {
   const long = propertyOf(table, 'long')
   const entries = long && ts.isObjectLiteralExpression(long) ? long.properties : []
-  const longOnly = entries
-    .filter((entry) => ts.isPropertyAssignment(entry) && /^:*$/.test(textOf(entry.initializer)))
-    .map(({ name }) => (name as ts.Identifier).text)
+  const longOnly = entries.flatMap((entry) =>
+    ts.isPropertyAssignment(entry) && /^:*$/.test(textOf(entry.initializer))
+      ? [(entry.name as ts.Identifier).text]
+      : [],
+  )
   const letters = textOf(propertyOf(table, 'short')).match(/[^:+ ]/g) ?? []
   return table ? [...letters, ...longOnly, ...acceptedOptions(propertyOf(table, 'gnu'))] : []
 }
@@ -98,9 +91,7 @@ class Statements {
   readonly #references = new Map<ts.Statement, ts.Statement[]>()
 
   constructor(files: readonly (readonly [name: string, text: string])[]) {
-    const parsed = files.map(([name, text]) =>
-      ts.createSourceFile(name, text, ts.ScriptTarget.Latest, true),
-    )
+    const parsed = files.map(([name, text]) => parseSource(name, text))
     this.all = parsed.flatMap(({ statements }) => statements)
     for (const statement of this.all) {
       const declarations = ts.isVariableStatement(statement)
@@ -177,8 +168,7 @@ function findFaults(files: readonly (readonly [name: string, text: string])[]): 
         const accepted = acceptedOptions(table)
         const ignored = accepted.filter((name) => !read.includes(name) && !declared.includes(name))
         const unknown = declared.filter((name) => !accepted.includes(name))
-        const file = table.getSourceFile()
-        const place = `${file.fileName.split('/src/').at(-1)}:${file.getLineAndCharacterOfPosition(table.getStart()).line + 1}`
+        const place = `${table.getSourceFile().fileName.split('/src/').at(-1)}:${lineOf(table)}`
         return [
           ...(ignored.length > 0 ? [`${place} ignores ${ignored.join(' ')}`] : []),
           ...(handlesOperands ? [] : [`${place} ignores operands`]),

@@ -1,8 +1,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import ts from 'typescript'
+import * as ts from 'typescript/ast'
 import { describe, expect, it } from 'vitest'
 import { minorVersion } from '../../api/machinery/releases'
+import { descendantsOf, lineOf, parseSource } from './syntax-tree'
 
 const src = path.resolve(import.meta.dirname, '../..')
 
@@ -45,15 +46,7 @@ function isLiteralSpread(node: ts.Node): boolean {
 /** Returns the numbers of the lines on which a literal is spread. */
 function literalSpreadLines(name: string, text: string): number[] {
   if (!/\.\.\.\(*[[{]/.test(text)) return []
-  const file = ts.createSourceFile(name, text, ts.ScriptTarget.Latest)
-  const lines: number[] = []
-  const visit = (node: ts.Node): void => {
-    if (isLiteralSpread(node))
-      lines.push(file.getLineAndCharacterOfPosition(node.getStart(file)).line + 1)
-    ts.forEachChild(node, visit)
-  }
-  visit(file)
-  return lines
+  return descendantsOf(parseSource(name, text)).filter(isLiteralSpread).map(lineOf)
 }
 
 const all = sourceFiles(src)

@@ -1,7 +1,7 @@
 // Reads what the project's files import, for the check of the layers and the test of the build.
 import fs from 'node:fs'
 import path from 'node:path'
-import { parseSync } from 'oxc-parser'
+import { parseSync } from 'rolldown/utils'
 import { root } from '../project-files.ts'
 
 export interface Import {

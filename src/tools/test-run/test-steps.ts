@@ -122,7 +122,7 @@ export const steps: Record<string, (options: Options) => Promise<Result>> = {
   async types() {
     // Checkers repeat each other's work, so more than one pays off only with idle CPUs.
     const checkers = String(Math.ceil(Math.min(os.availableParallelism(), 16) / 4))
-    const command = ['typescript-native/bin/tsc', '--build', '--checkers', checkers]
+    const command = ['typescript/bin/tsc', '--build', '--checkers', checkers]
     return countExit(await run('types', command, { env: { GOGC: '300' } }))
   },
   lint,

@@ -1,7 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { build, type Plugin } from 'esbuild'
-import { assetPlugin } from '../../asset-plugin'
+import { bundle } from '../../bundle'
 
 const src = path.resolve(import.meta.dirname, '../../..')
 
@@ -34,30 +33,9 @@ export function applyEdit({ file, replace, by }: Edit): string {
  * imports the lazy modules: CommonJS has no top-level `await`.
  */
 export async function bundleMutant(entry: string, edit: Edit | undefined): Promise<string> {
-  const result = await build({
-    stdin: { contents: `import './${entry}'; export * from './sim/lazy-module'`, resolveDir: src },
-    bundle: true,
-    write: false,
-    format: 'cjs',
-    platform: 'node',
-    target: 'node26',
-    external: ['vitest', '*/all-modules'],
-    logLevel: 'silent',
-    plugins: edit ? [assetPlugin, editPlugin(edit)] : [assetPlugin],
-  })
-  return result.outputFiles[0]?.text ?? ''
-}
-
-function editPlugin(edit: Edit): Plugin {
-  const editedFile = path.join(src, edit.file)
-  const contents = applyEdit(edit)
-  return {
-    name: 'mutant',
-    setup({ onLoad }) {
-      // Each file that passes the filter costs a round trip from esbuild's process.
-      onLoad({ filter: new RegExp(`${path.basename(editedFile)}$`) }, ({ path: file }) =>
-        file === editedFile ? { contents, loader: 'ts' } : undefined,
-      )
-    },
-  }
+  const input = path.join(src, 'mutant-entry.ts')
+  const files = new Map([[input, `import './${entry}'; export * from './sim/lazy-module'`]])
+  if (edit) files.set(path.join(src, edit.file), applyEdit(edit))
+  const external = ['vitest', /\/all-modules$/]
+  return (await bundle({ input, files, external, output: { format: 'cjs' } })).code
 }

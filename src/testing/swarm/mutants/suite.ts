@@ -41,9 +41,8 @@ async function casesOf(bundle: string): Promise<readonly Case[]> {
   const nodeRequire = createRequire(import.meta.url)
   const require = (id: string): unknown =>
     id === 'vitest' ? vitestStub : id.endsWith('/all-modules') || nodeRequire(id)
-  const load = new Function('require', 'module', 'exports', bundle)
-  const module = { exports: { lazyModules: [] as LazyModule<unknown>[] } }
-  load(require, module, {})
-  for (const lazy of module.exports.lazyModules) if (!lazy.exports) await lazy.import()
+  const exports = { lazyModules: [] as LazyModule<unknown>[] }
+  new Function('require', 'exports', bundle)(require, exports)
+  for (const lazy of exports.lazyModules) if (!lazy.exports) await lazy.import()
   return cases
 }

@@ -1,4 +1,4 @@
-// Runs `command.ts` from a bundle, which takes much less CPU time than its modules under tsx.
+// Runs `command.ts` from a bundle, which takes much less CPU time than its separate modules.
 import fs from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { bundleForNode } from '../../bench/bundle'
