@@ -204,6 +204,18 @@ describe('an addition warns only if its target runs', () => {
   })
 })
 
+it('an addition to a running Deployment with a disk keeps its rollout from hanging', () => {
+  const { file } = appAfter('redis, disk Deployment/redis')
+  const rolling = withField(file, [0, 'spec', 'strategy'], undefined) as KubeObject[]
+  const app = { ...empty, file: rolling }
+  const pathsOf = (one: App) =>
+    offerOf(one, 'sidecar Deployment/redis')
+      .plan()
+      .fields.map(({ path }) => path[1])
+  expect(pathsOf(app)).toEqual(['template'])
+  expect(pathsOf({ ...app, live: rolling })).toEqual(['template', 'strategy'])
+})
+
 it('an autoscaler says that it removes replicas', () => {
   const { warning } = offerOf(appAfter('web-app'), 'autoscaler Deployment/web').plan()
   expect(warning).toContain('replicas is removed')

@@ -1,26 +1,20 @@
 import type { Deployment } from '../../../api/generated/apps-v1'
-import type { PersistentVolumeClaim } from '../../../api/generated/core-v1'
 import { webImageOf } from '../../../lab/calls/web-servers'
 import { object } from '../builders'
 import { blank, type Entry, noted } from '../draft'
 import type { Survey } from '../survey'
 import { hasReplicas, type Workload } from '../workload'
 import { dataOf } from './disk'
-import { editWorkload, sharedLabels } from './edit-workload'
+import { editWorkload, hasExclusiveClaim, sharedLabels } from './edit-workload'
 import { fillResources } from './resources'
 
 function refusalOf(survey: Survey, workload: Workload): string | false {
-  const { kind, namespace, spec, store } = workload
+  const { kind, store } = workload
   if (!hasReplicas(workload)) return `A ${kind} has no replicas`
   if (survey.referrers('HorizontalPodAutoscaler', workload.object).length > 0)
     return 'It has one already'
   if (store) return 'Each new pod would have other data'
-  const isExclusive = (name: string) =>
-    !survey
-      .find<PersistentVolumeClaim>('PersistentVolumeClaim', name, namespace)
-      ?.spec?.accessModes?.some((mode) => mode.endsWith('Many'))
-  const claims = (spec.volumes ?? []).flatMap((one) => one.persistentVolumeClaim?.claimName ?? [])
-  return claims.some(isExclusive)
+  return hasExclusiveClaim(survey, workload)
     ? "Pods on other nodes can't use its disk"
     : sharedLabels(survey, workload)
 }

@@ -15,7 +15,7 @@ import { claim, claimSpec } from '../builders'
 import { append, blank, type Draft, type Entry, noted, type Text, unknown } from '../draft'
 import type { Survey } from '../survey'
 import { freeMount, type Workload, withClaimTemplates } from '../workload'
-import { editWorkload } from './edit-workload'
+import { editWorkload, recreateStrategy } from './edit-workload'
 
 const bitnamiUser = 1001
 
@@ -107,12 +107,9 @@ export function mountDisk(workload: Workload, claimName?: Text) {
 }
 
 /** Returns the edits that keep two pods from needing the disk at once. */
-function onePodAtATime({ kind, object }: Workload): readonly FieldEdit[] {
-  const { strategy } = (object as Deployment).spec
-  if (kind === 'Deployment' && strategy?.type !== 'Recreate') {
-    const value = noted('The old pod frees the disk first', { type: 'Recreate' })
-    return [{ path: ['spec', 'strategy'], value }]
-  }
+function onePodAtATime(workload: Workload): readonly FieldEdit[] {
+  const { kind, object } = workload
+  if (kind === 'Deployment') return recreateStrategy(workload)
   const { concurrencyPolicy = 'Allow' } = (object as CronJob).spec
   if (kind !== 'CronJob' || concurrencyPolicy !== 'Allow') return []
   const value = noted('Only one Job at a time runs', 'Forbid')

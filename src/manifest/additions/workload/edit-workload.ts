@@ -1,4 +1,6 @@
 // What all additions to a workload share: where their objects go, and what Apply will do to its pods.
+import type { Deployment } from '../../../api/generated/apps-v1'
+import type { PersistentVolumeClaim } from '../../../api/generated/core-v1'
 import { selectorMatches } from '../../../api/machinery/selectors'
 import { dataDirectoryOf } from '../../../lab/calls/data-directory'
 import { variablesOf } from '../../../lab/calls/settings'
@@ -40,11 +42,38 @@ export function sharedLabels(survey: Survey, workload: Workload): string | false
   return `Its labels also select the ${other.kind} ${other.name}`
 }
 
+/** Whether a workload's pods have a claim that only one node at a time can use. */
+export function hasExclusiveClaim(survey: Survey, { spec, namespace }: Workload): boolean {
+  const isShared = (name: string) =>
+    survey
+      .find<PersistentVolumeClaim>('PersistentVolumeClaim', name, namespace)
+      ?.spec?.accessModes?.some((mode) => mode.endsWith('Many'))
+  const claims = (spec.volumes ?? []).flatMap((one) => one.persistentVolumeClaim?.claimName ?? [])
+  return !claims.every(isShared)
+}
+
+/** Returns the edit that makes a Deployment stop its old pod before it starts the new one. */
+export function recreateStrategy({ kind, object }: Workload): readonly FieldEdit[] {
+  if (kind !== 'Deployment' || (object as Deployment).spec.strategy?.type === 'Recreate') return []
+  const value = noted('The old pod frees the disk first', { type: 'Recreate' })
+  return [{ path: ['spec', 'strategy'], value }]
+}
+
+const changesPods = ({ templatePath }: Workload, edits: readonly FieldEdit[]) =>
+  edits.some(({ path }) => path[templatePath.length] === 'spec')
+
+/** A rolling update hangs if its new pod lands on another node than the old pod with the disk. */
+function rolloutEdits(survey: Survey, workload: Workload, edits: readonly FieldEdit[]) {
+  const startsRollout = survey.live(workload.object) && changesPods(workload, edits)
+  const setsStrategy = edits.some(({ path }) => path[1] === 'strategy')
+  const mayHang = startsRollout && !setsStrategy && hasExclusiveClaim(survey, workload)
+  return mayHang ? recreateStrategy(workload) : []
+}
+
 function restartWarnings(survey: Survey, workload: Workload, edits: readonly FieldEdit[]) {
   const live = workloadOf(survey.live(workload.object) ?? { metadata: { name: '' } })
-  const { kind, name, templatePath } = workload
-  const changesPods = edits.some(({ path }) => path[templatePath.length] === 'spec')
-  if (!live || !(changesPods || (kind === 'Job' && edits.length > 0))) return []
+  const { kind, name } = workload
+  if (!live || !(changesPods(workload, edits) || (kind === 'Job' && edits.length > 0))) return []
   const addsClaim = edits.some(({ path }) => path[1] === 'volumeClaimTemplates')
   const isFixed = kind === 'Pod' || kind === 'Job' || addsClaim
   const data = dataDirectoryOf(withClaimTemplates(live))
@@ -60,7 +89,10 @@ export function editWorkload(survey: Survey, workload: Workload, draft: Workload
   const { noun, edits = [], needed, following = [], warnings = [] } = draft
   const { name, index = 0 } = workload
   return {
-    fields: edits.map((edit) => ({ ...edit, object: index })),
+    fields: [...edits, ...rolloutEdits(survey, workload, edits)].map((edit) => ({
+      ...edit,
+      object: index,
+    })),
     objects: needed ?? following,
     after: needed ? index - 1 : index,
     summary: `${noun} to ${name}`,
