@@ -117,6 +117,7 @@ async function startAtBootMoment(root: HTMLElement, fresh: RunStart, bootMoment:
   const demo = isFirst ? demoMoment() : undefined
   const start = {
     ...resolved,
+    spec: (demo ?? bootMoment).spec,
     isFirstVisit: isFirst,
     bootMoment: demo ?? bootMoment,
     past: demo?.past,

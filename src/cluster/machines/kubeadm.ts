@@ -7,6 +7,7 @@ import {
   DEPLOYMENTS,
   INGRESSES,
   NODES,
+  SERVICES,
 } from '../../api/resources'
 import { ApiClient } from '../../client/api-client'
 import { isAlreadyExists, isInvalid } from '../../client/result'
@@ -20,6 +21,7 @@ import { csiDriverAddOn } from '../add-ons/csi-driver'
 import { fitToNodes } from '../add-ons/fit-to-nodes'
 import { gatewayAddOn, gatewayDefinitions } from '../add-ons/gateway'
 import { ingressController, ingressNginxAddOn } from '../add-ons/ingress-nginx'
+import { awaitIngressNeed, isInstalledEarly } from '../add-ons/late-ingress'
 import { localStorageAddOn } from '../add-ons/local-storage'
 import { metallbAddOn } from '../add-ons/metallb'
 import { metricsServerAddOn } from '../add-ons/metrics-server'
@@ -37,8 +39,8 @@ import {
 } from '../control-plane/kubeadm-roles'
 import { proxyDaemonSet } from '../control-plane/proxy-add-on'
 import { administrator, superAdministrator } from '../outside'
+import type { Unit } from './installed-units'
 
-const doneFile = 'kubeadm/done'
 const retryDelay = millis(500)
 /** CRDs need the lazily loaded code, which arrives this long after CoreDNS's Deployment at most. */
 const extrasDelay = millis(118)
@@ -108,7 +110,20 @@ class Kubeadm {
     yield* wait(this.#env.clock.sleep(extrasDelay, 'kubeadm.extras'))
     for (const definition of gatewayDefinitions) yield* this.#applyDefinition(definition)
     const { manifests, webhook } = ingressNginxAddOn(spec)
-    yield* this.#install([...manifests, ...gatewayAddOn(spec)])
+    const all = [...manifests, ...gatewayAddOn(spec)]
+    if (spec.lateIngress) return yield* this.#install(all.filter(isInstalledEarly))
+    yield* this.#install(all)
+    yield* this.#installIngressWebhook(webhook)
+  }
+
+  /** Installs what `lateIngress` has left out of the boot, once it is needed. */
+  *installLateIngress(spec: ClusterSpec): Task<void> {
+    yield* awaitIngressNeed(this.#env, this.#client)
+    const { manifests, webhook } = ingressNginxAddOn(spec)
+    const late = [...manifests, ...gatewayAddOn(spec)].filter((one) => !isInstalledEarly(one))
+    // A Service that came before its Deployment would be diagnosed as selecting nothing.
+    yield* this.#install(late.filter(([ref]) => ref !== SERVICES))
+    yield* this.#install(late.filter(([ref]) => ref === SERVICES))
     yield* this.#installIngressWebhook(webhook)
   }
 
@@ -249,16 +264,21 @@ class Kubeadm {
  * Creates a process that runs `work` once in a machine's lifetime. A marker file on disk prevents a
  * second run after a restart.
  */
-function oneShotProcess(spec: ClusterSpec, work: (kubeadm: Kubeadm) => Task<void>): ProcessFactory {
+function oneShotProcess(
+  spec: ClusterSpec,
+  work: (kubeadm: Kubeadm) => Task<void>,
+  doneFile = 'kubeadm/done',
+): ProcessFactory {
   return (env) => ({
     start: () => {
-      if (env.disk.read(doneFile)) env.exit(0)
-      else env.spawn(runAndMarkDone(env, work(new Kubeadm(env, spec)))).onDone(() => env.exit(0))
+      if (env.disk.read(doneFile)) return env.exit(0)
+      const task = runAndMarkDone(env, work(new Kubeadm(env, spec)), doneFile)
+      env.spawn(task).onDone(() => env.exit(0))
     },
   })
 }
 
-function* runAndMarkDone(env: ProcessEnv, work: Task<void>): Task<void> {
+function* runAndMarkDone(env: ProcessEnv, work: Task<void>, doneFile: string): Task<void> {
   yield* work
   env.disk.put(doneFile, [])
   yield* wait(env.disk.sync())
@@ -301,4 +321,19 @@ export function installAddOns(spec: ClusterSpec): ProcessFactory {
     yield* kubeadm.installProxy(spec)
     yield* installRemainingAddOns(kubeadm, spec)
   })
+}
+
+/**
+ * The one-off unit that starts the controllers of a cluster with `lateIngress`. It runs on the first
+ * two masters, because the user may power one off before then.
+ */
+export function lateIngressUnits(spec: ClusterSpec, master: number): Unit[] {
+  if (!spec.ingress || !spec.lateIngress || master > 2) return []
+  const name = 'start-ingress'
+  const factory = oneShotProcess(
+    spec,
+    (kubeadm) => kubeadm.installLateIngress(spec),
+    `${name}/done`,
+  )
+  return [{ name, factory, once: true, description: 'Start the ingress and Gateway controllers' }]
 }

@@ -84,7 +84,8 @@ export function recordBoots(
       boots[name] = { ...moment, inspections: {}, responses: {} }
     }
     const { spec, captions } = boots[demoBoot]!
-    const demo = await recordDemo(start(spec, untilNodesReady(captions)), transportOver(link))
+    const lab = start({ ...spec, lateIngress: true }, untilNodesReady(captions))
+    const demo = await recordDemo(lab, transportOver(link))
     return { boots, demo: { ...demo, effects: await recordPowerButtons(demo, start) } }
   })
 }

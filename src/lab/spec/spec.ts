@@ -151,6 +151,11 @@ export interface ClusterSpec {
   readonly directApi?: boolean
   /** The provisioner of a default class whose volumes are folders on one node. Undefined for none. */
   readonly localStorage?: LocalStorage
+  /**
+   * Whether the controllers of `ingress` start only with the first Ingress or Gateway, or after half a
+   * minute. Undefined in every cluster but the demo's, whose boot a first visit waits for.
+   */
+  readonly lateIngress?: boolean
 }
 
 /** Whether `exam` is in effect. It isn't where a provider names the machines or hides the masters. */
@@ -254,6 +259,11 @@ export const newClusterDefaults = {
   metrics: true,
   calls: true,
 } as const
+
+/** Returns the spec for a new cluster like an earlier one. */
+export function renewSpec({ lateIngress: _, ...spec }: ClusterSpec): ClusterSpec {
+  return { ...spec, calls: true }
+}
 
 /** The spec fields of a cluster that has only what kubeadm installs. */
 export const withoutAddOns = { ingress: false, storage: false, metrics: false } as const

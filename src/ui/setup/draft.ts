@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { installerConflict, withoutInstaller } from '../../lab/spec/installer-limits'
 import { formatNodeGroup, parseNodeGroups } from '../../lab/spec/node-groups'
 import { presets, specOf } from '../../lab/spec/presets'
-import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../lab/spec/spec'
+import { type ClusterSpec, defaultSpec, newClusterDefaults, renewSpec } from '../../lab/spec/spec'
 import {
   type QuantityField,
   validateSpecQuantity,
@@ -93,7 +93,7 @@ export function useDraft(current: ClusterSpec): SetupForm {
 }
 
 const editable = (spec: ClusterSpec): ClusterSpec =>
-  spec.nodes ? { ...defaultSpec, ...newClusterDefaults } : { ...spec, calls: true }
+  spec.nodes ? { ...defaultSpec, ...newClusterDefaults } : renewSpec(spec)
 
 function presetSpec(id: string | undefined, seed: number): ClusterSpec | undefined {
   const preset = presets.find((candidate) => candidate.id === id)

@@ -44,6 +44,7 @@ const UNKILLABLE = [
   'network',
   'kubeadm',
   'register-metrics-api',
+  'start-ingress',
   'session',
   'you',
   'outside',

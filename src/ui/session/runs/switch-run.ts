@@ -1,6 +1,6 @@
 // Replaces a page's run with another.
 
-import type { ClusterSpec } from '../../../lab/spec/spec'
+import { type ClusterSpec, renewSpec } from '../../../lab/spec/spec'
 import { randomUuid } from '../../base/random-uuid'
 import { openSession } from '../open-session'
 import type { Page } from '../owners/page'
@@ -48,7 +48,7 @@ export async function restartRun(run: Run, spec: ClusterSpec): Promise<void> {
     startId: randomUuid(),
     earlierTabs: run.page.editor.tabVersions(),
   }
-  await switchRun(run, { spec: { ...spec, calls: true }, workshop, id: await claimNewRunId() })
+  await switchRun(run, { spec: renewSpec(spec), workshop, id: await claimNewRunId() })
 }
 
 /** Restores only the final state of a recorded run. */

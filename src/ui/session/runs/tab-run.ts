@@ -1,7 +1,12 @@
 // Decides which run a tab starts with, and holds the lock that makes the tab its only writer.
 
 import { type RunHistory, withoutHistory } from '../../../lab/runs/run'
-import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../../lab/spec/spec'
+import {
+  type ClusterSpec,
+  defaultSpec,
+  newClusterDefaults,
+  renewSpec,
+} from '../../../lab/spec/spec'
 import { isEmbedded } from '../../base/modes/embedded'
 import { randomUuid } from '../../base/random-uuid'
 import { readSetting, storageKey, storageName } from '../../base/saved-data'
@@ -33,11 +38,8 @@ const UNNAMED_RUNS_MAX = 12
 
 export const ENGINE_VERSION = THIS_BUILD.engine
 
-export const savedSpec = (): ClusterSpec => ({
-  ...defaultSpec,
-  ...(readSetting('spec') ?? newClusterDefaults),
-  calls: true,
-})
+export const savedSpec = (): ClusterSpec =>
+  renewSpec({ ...defaultSpec, ...(readSetting('spec') ?? newClusterDefaults) })
 
 /**
  * The start of a new cluster for a tab without a previous run. It is synchronous, so the engine can
