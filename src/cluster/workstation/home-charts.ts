@@ -1,4 +1,4 @@
-import { readAppManifests } from '../../cli/workstation/app-manifests'
+import { appManifestsModule } from '../../cli/workstation/shell-modules'
 import { chartDepthMax, editableSizeMax, isChartOrApp } from '../../cli/workstation/synced-files'
 import {
   type AppTarget,
@@ -29,7 +29,7 @@ export function inspectChartFiles(
   if (request.kind === 'charts') return { kind: 'charts', charts: home ? findCharts(home) : [] }
   if (request.kind === 'appManifests') {
     const target = home && readAppTarget(home, request.chart)
-    return target && readAppManifests(home, request, target)
+    return target && appManifestsModule.require().readAppManifests(home, request, target)
   }
   if (!home) return undefined
   if (request.kind === 'changedFiles')

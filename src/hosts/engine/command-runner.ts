@@ -20,7 +20,7 @@ import type { Driver } from './driver'
 import { runToNextRow } from './next-row'
 import type { WaitCondition } from './pacer'
 import { playerOf } from './player'
-import { replayAttempt } from './restore/attempt'
+import { attemptModule } from './restore/restore-module'
 import { storedDownloader } from './restore/stored-downloads'
 import { stoppedResponse } from './stopped-response'
 import {
@@ -93,10 +93,10 @@ export class CommandRunner {
   replayAttempt(attempt: Attempt): Promise<string | undefined> {
     const driver = this.#driver
     return this.#enqueue(async () => {
-      await driver.load(checksModule, ...shellModules)
+      await driver.load(attemptModule, checksModule, ...shellModules)
       const liveDownloader = driver.downloads.use(storedDownloader(attempt.inputs))
       const divergence = await this.#withClock('advancing', () =>
-        replayAttempt(playerOf(driver), attempt, driver.journal.inputs),
+        attemptModule.require().replayAttempt(playerOf(driver), attempt, driver.journal.inputs),
       )
       driver.downloads.use(liveDownloader)
       driver.publishNow()

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../api/object'
-import { kubectlModule } from '../../cli/workstation/shell-modules'
+import { appManifestsModule, kubectlModule } from '../../cli/workstation/shell-modules'
 import type { Transport } from '../../client/transport'
 import type { Cluster } from '../../cluster/cluster'
 import { memberOn } from '../../cluster/etcd-members'
@@ -148,6 +148,7 @@ export class Engine implements LabChannel {
       await this.#queue.whenWritable
       return inspectWithHelm(this.cluster, request)
     }
+    if (request.kind === 'appManifests') await this.driver.load(appManifestsModule)
     // Requests about shells, files and the store wait for the end of the boot: their code is loaded
     // lazily, and the result must reflect the writes that are queued until then.
     const needsExtras = /^(files|charts|completion|apiRequests|raft|recording|lines)$/.test(

@@ -7,7 +7,7 @@ import type { Micros } from '../../sim/time'
 import type { Driver } from './driver'
 import type { Speed } from './pacer'
 import { playerOf, replayExactly } from './player'
-import { restore } from './restore/restore'
+import { restoreModule } from './restore/restore-module'
 import { storedDownloader } from './restore/stored-downloads'
 import { bootPollInterval, bootTimeout } from './timeouts'
 
@@ -21,7 +21,7 @@ export async function replay(driver: Driver, past: RunHistory): Promise<RestoreR
   driver.activity = 'replaying'
   const modules = new Set([
     ...past.inputs.flatMap(modulesFor),
-    ...(past.restore ? shellModules : []),
+    ...(past.restore ? [restoreModule, ...shellModules] : []),
   ])
   const loaded = driver.load(...modules)
   if (!past.restore) await bootWhileExtrasLoad(driver, past.inputs[0]?.at ?? past.time)
@@ -30,7 +30,7 @@ export async function replay(driver: Driver, past: RunHistory): Promise<RestoreR
   try {
     if (past.restore) {
       driver.downloads.use(storedDownloader(past.inputs))
-      return await restore(player, past, past.restore)
+      return await restoreModule.require().restore(player, past, past.restore)
     }
     await replayExactly(player, past)
   } catch (error) {
