@@ -13,7 +13,8 @@ import { paletteStore } from '../palette/palette-state'
 import { isRunLink } from '../runs/link'
 import { supported, supports } from '../session/capabilities'
 import { downloadPromptsStore } from '../session/downloads/prompts'
-import { useIsEngineLoaded } from '../session/engine/engine-loaded'
+import { useAreLayersDue } from '../session/engine/engine-loaded'
+import { loadScheduleOf } from '../session/engine/load-schedule'
 import { usePage, useSession } from '../session/owners/contexts'
 import { lessonTabStore } from '../session/teaching/lesson-tab'
 import { dialogStore, uiStore } from '../session/view/ui-state'
@@ -87,12 +88,17 @@ export default function Overlays() {
   )
 }
 
-/** Whether the engine has loaded, or a menu, a dialog or a shared link was opened before that. */
+/** Whether the layers are due, or a menu, a dialog or a shared link was opened before that. */
 function useNeedsDialogs(): boolean {
-  const isEngineLoaded = useIsEngineLoaded()
+  const page = usePage()
+  const isDue = useAreLayersDue()
   const hasMenu = uiStore.use(({ menu }) => Boolean(menu))
   const isOpen = dialogStore.use(({ dialog }) => Boolean(dialog)) || hasMenu
   const hasActionDialog = actionDialogStore.use(({ dialog }) => Boolean(dialog))
   const [hadRunLink] = useState(() => isRunLink(location.hash))
-  return isEngineLoaded || isOpen || hasActionDialog || hadRunLink
+  const isInUse = isOpen || hasActionDialog
+  useEffect(() => {
+    if (isInUse) loadScheduleOf(page).hurry('layers')
+  }, [isInUse])
+  return isDue || isInUse || hadRunLink
 }

@@ -4,7 +4,7 @@ import { type CSSProperties, Suspense, useEffect, useMemo, useRef } from 'react'
 import { lazyComponent } from '../base/loading/lazy-component'
 import { bindKeys, shortcutHandler } from '../commands/keys'
 import { useCapability } from '../session/capabilities'
-import { useIsEngineLoaded } from '../session/engine/engine-loaded'
+import { useAreLayersDue } from '../session/engine/engine-loaded'
 import { usePage, useSession } from '../session/owners/contexts'
 import { useLab } from '../session/sources/hooks'
 import { usePointedAt } from '../session/view/pointed-at'
@@ -136,7 +136,7 @@ function OverviewLayer({ painted }: { readonly painted: React.Ref<PaintedStage> 
   const isOverview = useZoomLevel() === 'overview'
   const { complete } = mountProgressStore.use()
   const role = isOverview ? 'stage' : complete ? 'nothing' : 'ground'
-  const isNeeded = useIsEngineLoaded() || role !== 'nothing'
+  const isNeeded = useAreLayersDue() || role !== 'nothing'
   return <Suspense>{isNeeded && <Overview ref={painted} role={role} />}</Suspense>
 }
 

@@ -1,13 +1,25 @@
 import { useEffect } from 'react'
 import { useCapability } from '../capabilities'
 import { usePage, useSession } from '../owners/contexts'
+import type { Page } from '../owners/page'
 import { pageStore } from '../owners/stores'
 import { loadScheduleOf } from './load-schedule'
 
 /** The longest wait. A large cluster or a long replay takes longer, but not for downloads. */
 const TIMEOUT_MS = 20_000
 
-const engineLoadedStore = pageStore<{ readonly isLoaded: boolean }>(() => ({ isLoaded: false }))
+const engineLoadedStore = pageStore(() => ({ isLoaded: false, areLayersWaiting: false }))
+
+function markLoaded(page: Page): void {
+  const store = engineLoadedStore(page)
+  if (store.getState().isLoaded) return
+  const schedule = loadScheduleOf(page)
+  const { isFirstVisit, bootMoment } = page.run.start
+  const areLayersWaiting = Boolean(isFirstVisit && bootMoment) && schedule.hasInput
+  store.setState({ isLoaded: true, areLayersWaiting })
+  if (areLayersWaiting)
+    void schedule.add('layers', async () => store.setState({ areLayersWaiting: false }))
+}
 
 /**
  * Whether the page's first cluster accepts writes, has failed, or has taken too long. The rest of the
@@ -23,7 +35,7 @@ export function useIsEngineLoaded(): boolean {
     const schedule = loadScheduleOf(page)
     if (isLoaded) return schedule.noteEngineLoaded()
     let isCurrent = true
-    const finish = () => isCurrent && engineLoadedStore(page).setState({ isLoaded: true })
+    const finish = () => isCurrent && markLoaded(page)
     const timer = setTimeout(finish, TIMEOUT_MS)
     // The next frame shows the effect of a click that has waited.
     const finishAfterFrame = () => void requestAnimationFrame(() => setTimeout(finish))
@@ -34,4 +46,13 @@ export function useIsEngineLoaded(): boolean {
     }
   }, [engine, isLoaded, loadingStatus])
   return isLoaded
+}
+
+/**
+ * Whether the tooltips, the dialogs and the overview's canvas should load. If a new user has acted
+ * before the engine loaded, they leave the computer to that action until the user pauses.
+ */
+export function useAreLayersDue(): boolean {
+  const areWaiting = engineLoadedStore.use((state) => state.areLayersWaiting)
+  return useIsEngineLoaded() && !areWaiting
 }

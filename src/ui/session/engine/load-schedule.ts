@@ -6,7 +6,7 @@ import type { Page } from '../owners/page'
 import { perPage } from '../owners/stores'
 
 /** The parts that can wait, in the order in which they load. */
-const parts = ['editor', 'drafts', 'details', 'schema', 'offline'] as const
+const parts = ['layers', 'editor', 'drafts', 'details', 'schema', 'offline'] as const
 
 export type Part = (typeof parts)[number]
 
@@ -39,6 +39,10 @@ export class LoadSchedule {
     this.#ended = ended
     for (const type of INPUT_EVENTS)
       addEventListener(type, () => this.noteInput(), { capture: true, signal: ended })
+  }
+
+  get hasInput(): boolean {
+    return this.#inputAtMs !== undefined
   }
 
   /** Restarts the pause. Also call this when a queued input takes effect. */
