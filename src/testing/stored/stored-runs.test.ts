@@ -288,6 +288,14 @@ it("restores Killercoda's network device and pod addresses", async () => {
   session.close()
 })
 
+it("restores a run whose Ingress started the demo's late controllers", async () => {
+  const run = parse(fs.readFileSync(path.join(testdata, 'run-late-ingress.json'), 'utf8'))
+  const session = await restore(run)
+  expect(await problemsOf(session)).toEqual([])
+  expect(await new User(session).output('kubectl get ingress web')).toContain('192.168.0.80')
+  session.close()
+})
+
 it('restores a build with --no-cache as an image of its own', async () => {
   const run = parse(fs.readFileSync(path.join(testdata, 'run-no-cache.json'), 'utf8'))
   for (const session of [
