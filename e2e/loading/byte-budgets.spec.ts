@@ -8,9 +8,9 @@ import {
 } from '../../src/testing/bench-page/phase-bytes'
 
 // Gzipped kB from the start of a first visit. `npm run bench:page -- bytes` prints the present sizes.
-const PAGE_KB_MAX = { picture: 1_315, pod: 1_840, idle: 3_145 }
-const PLAYER_KB_MAX = { picture: 1_195, pod: 1_720, idle: 1_870 }
-const STORY_KB_MAX = { picture: 630, pod: 2_225, idle: 2_345 }
+const PAGE_KB_MAX = { picture: 1_315, pod: 1_825, idle: 3_145 }
+const PLAYER_KB_MAX = { picture: 1_195, pod: 1_705, idle: 1_855 }
+const STORY_KB_MAX = { picture: 630, pod: 2_220, idle: 2_340 }
 
 const dist = path.resolve(import.meta.dirname, '../../dist')
 
