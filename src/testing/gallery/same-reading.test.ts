@@ -1,5 +1,5 @@
 // Makes random slips in the examples' manifests, and compares the editor's reading with kubectl's.
-// `SLIP_CASES=20000` tries more texts.
+// `KUBARIUM_CASES=20000` tries more texts.
 import { expect, it } from 'vitest'
 import { CliFailure } from '../../cli/cobra/failure'
 import { objectsInManifest } from '../../cli/kubectl/manifest'
@@ -9,7 +9,7 @@ import { writePlan } from '../../manifest/write/write-plan'
 import { randomStream } from '../../sim/random'
 import { flattenLists } from '../../ui/editor/run/objects'
 
-const CASES = Number(process.env.SLIP_CASES ?? 250)
+const CASES = Number(process.env.KUBARIUM_CASES ?? 250)
 const random = randomStream(1, 'same-reading')
 const pick = <T>(list: readonly T[]) => list[random.below(list.length)]!
 const margin = () => pick(['', ' ', '  ', '    ', '\t', '          '])
