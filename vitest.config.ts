@@ -10,6 +10,7 @@ import { lessonFiles } from './src/tools/plugins/lesson-files-plugin.ts'
 import { searchIndex } from './src/tools/plugins/search-index-plugin.ts'
 import { hashOf } from './src/tools/project-files.ts'
 import { isolatedPageTests, needsIsolation } from './src/tools/test-run/isolated-tests.ts'
+import { isLanding } from './src/tools/test-run/landing.ts'
 import { LongFirstSequencer } from './src/tools/test-run/test-sequencer.ts'
 import { capWorkers } from './src/tools/test-run/test-workers.ts'
 import { componentTests, slowTestFiles, tierProjects } from './src/tools/test-run/tiers.ts'
@@ -79,6 +80,7 @@ export default defineConfig({
       { name: 'slow-isolated', include: slowTestFiles.filter(needsIsolation), isolate: true },
       { name: 'component', include: [componentTests], setupFiles: 'src/testing/page/setup.ts' },
     ].map(project),
+    ...(isLanding && { testNamePattern: /^(?!.*@nightly)/s }),
     globalSetup: 'src/testing/engine-bundle.ts',
     sequence: { sequencer: LongFirstSequencer },
     maxWorkers: capWorkers(os.availableParallelism()),

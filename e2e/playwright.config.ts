@@ -2,6 +2,7 @@ import os from 'node:os'
 import { defineConfig } from '@playwright/test'
 import { root } from '../src/tools/project-files.ts'
 import { findChromium } from '../src/tools/test-run/install-browsers.ts'
+import { isLanding } from '../src/tools/test-run/landing'
 import { capWorkers } from '../src/tools/test-run/test-workers'
 
 /** The web server's port. Set KUBARIUM_E2E_PORT to run two test runs at the same time. */
@@ -23,7 +24,11 @@ export default defineConfig({
   projects: [
     { name: 'smoke', grep: /@smoke/ },
     // Animations cost about 6 % of a journey's CPU time, so a slow journey has to opt in.
-    { name: 'slow', grepInvert: /@smoke/, use: { contextOptions: { reducedMotion: 'reduce' } } },
+    {
+      name: 'slow',
+      grepInvert: isLanding ? /@smoke|@nightly/ : /@smoke/,
+      use: { contextOptions: { reducedMotion: 'reduce' } },
+    },
   ],
   workers: capWorkers(os.availableParallelism()),
   retries: 0,

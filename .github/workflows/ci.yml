@@ -4,13 +4,15 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "41 1 * * *"
   workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
@@ -31,6 +33,8 @@ jobs:
         with:
           persist-credentials: false
       - run: bash .ci/run ${{ matrix.part }}
+        env:
+          KUBARIUM_NIGHTLY: ${{ github.event_name == 'schedule' && '1' || '' }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

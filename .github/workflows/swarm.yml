@@ -18,6 +18,7 @@ jobs:
           - { flag: --cloud, seeds: 50 }
           - { flag: --storage, seeds: 50 }
           - { flag: --diagnosis, seeds: 50 }
+          - { flag: --accounts, seeds: 50 }
           - { flag: --narrator, seeds: 200 }
           - { flag: --mistakes, seeds: 5 }
           - { flag: --mutants, seeds: 40 }

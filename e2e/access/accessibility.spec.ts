@@ -115,7 +115,7 @@ test.describe('axe finds no violations in the light and dark themes', () => {
     })
   })
 
-  test('in tables, dialogs and stacks', async ({ page }) => {
+  test('in tables, dialogs and stacks @nightly', async ({ page }) => {
     const auditor = new Auditor(page)
     const { playground } = auditor
     await playground.open()

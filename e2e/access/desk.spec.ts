@@ -71,7 +71,9 @@ async function expectWholeDesk(page: Page, scene: string): Promise<void> {
   }
 }
 
-test('the picture and the terminal stay whole beside a workshop and a lesson', async ({ page }) => {
+test('the picture and the terminal stay whole beside a workshop and a lesson @nightly', async ({
+  page,
+}) => {
   const playground = new Playground(page)
   const press = (name: RegExp) => page.getByRole('button', { name }).first().click()
   await playground.open('/', minimal)

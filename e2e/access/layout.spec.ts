@@ -68,7 +68,7 @@ test('a first visit shows at most 21 controls, and on a phone it shows the clust
   await expect(playground.readyPods('welcome-').first()).toBeInViewport()
 })
 
-test("in presenter mode, each panel opens beside the stage and leaves the machines' names readable", async ({
+test("in presenter mode, each panel opens beside the stage and leaves the machines' names readable @nightly", async ({
   page,
 }) => {
   const playground = new Playground(page)

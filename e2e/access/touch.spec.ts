@@ -56,7 +56,7 @@ test('by touch: menus, tooltips, the timeline and tabs need no mouse', async ({ 
   await hold(page.getByRole('row', { name: /^master-1/ }), item('Power off'))
 })
 
-test('the stage has gestures for mouse, keyboard and touch, and stays in place', async ({
+test('the stage has gestures for mouse, keyboard and touch, and stays in place @nightly', async ({
   page,
 }) => {
   const playground = new Playground(page)

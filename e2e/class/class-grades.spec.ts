@@ -176,7 +176,9 @@ test('CL23 CL24 an exam keeps its rules and grades', async ({ page: teacher, bro
   await ada.close()
 })
 
-test("SW2 SW3 the grades of 30 students outlast the site's data", async ({ page: teacher }) => {
+test("SW2 SW3 the grades of 30 students outlast the site's data @nightly", async ({
+  page: teacher,
+}) => {
   server = new ClassServer(test.info().outputPath())
   await server.start()
   await teacher.addInitScript(imitateFilePicker)

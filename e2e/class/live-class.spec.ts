@@ -292,7 +292,7 @@ test('a class joins, votes, gets help, breaks the cluster, and hands in results'
   await Promise.all([ada.close(), bo.close()])
 })
 
-test('the list shows who is in an example, and a late student skips one that is over', async ({
+test('the list shows who is in an example, and a late student skips one that is over @nightly', async ({
   page: teacher,
   browser,
   server,

@@ -103,7 +103,7 @@ test('a SCORM package reads the name, resumes, and reports status and score', as
   host.close()
 })
 
-test('an exam has its review and result file after the platform withholds the package', async ({
+test('an exam has its review and result file after the platform withholds the package @nightly', async ({
   page,
 }) => {
   const exam = fs.readFileSync(inRepository('src/lessons/exam/testdata/sample.md'), 'utf8')

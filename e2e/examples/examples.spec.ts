@@ -1,5 +1,6 @@
 // Examples in a lecture: found by a question, played with the clicker, and left again.
 import { expect } from '@playwright/test'
+import { sampleOf } from '../../src/tools/test-run/landing'
 import { axeViolations } from '../support/axe'
 import { minimal, Playground } from '../support/page'
 import { exampleFiles, playExample, test } from './example-slides'
@@ -12,7 +13,9 @@ spec: {group: a.io, scope: Namespaced, names: {plural: teas, kind: Tea}, version
 `
 
 // Every tenth, which spreads them over the topics. `npm run examples` plays them all.
-for (const example of exampleFiles.filter((_, index) => index % 10 === 0)) {
+const everyTenth = exampleFiles.filter((_, index) => index % 10 === 0)
+
+for (const example of sampleOf(everyTenth, 3)) {
   test(`the example ${example.id} shows its subject, and nothing is cut`, ({ screens }) =>
     playExample(screens, example))
 }
@@ -73,7 +76,9 @@ test('a teacher asks, clicks three times, and gets the lecture back', async ({ p
   })
 })
 
-test("an edit in an example is kept, and leaves the user's own editor whole", async ({ page }) => {
+test("an edit in an example is kept, and leaves the user's own editor whole @nightly", async ({
+  page,
+}) => {
   const playground = new Playground(page)
   const text = page.getByTestId('editor').locator('.view-lines')
   const editInExample = async () => {
@@ -106,7 +111,9 @@ test("an edit in an example is kept, and leaves the user's own editor whole", as
   })
 })
 
-test('an example plays in the player, and leaves an open workshop as it was', async ({ page }) => {
+test('an example plays in the player, and leaves an open workshop as it was @nightly', async ({
+  page,
+}) => {
   const next = page.getByTestId('example-next')
   await page.goto('/player.html#example=heal')
   for (const label of ['Next', 'Delete both pods', 'Show the answer']) {

@@ -64,7 +64,7 @@ test('a teacher presents the quorum lesson with Page Down alone', async ({ page 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('a learner finds the cause of a challenge in the terminal, and fixes it', async ({
+  test('a learner finds the cause of a challenge in the terminal, and fixes it @nightly', async ({
     page,
   }) => {
     const playground = new Playground(page)

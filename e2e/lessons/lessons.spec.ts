@@ -112,7 +112,7 @@ test('by mouse: the first visit leads through two lessons, with a reload, transl
   expect(await axeViolations(page, '[role="dialog"]')).toEqual([])
 })
 
-test('by keyboard: Learn leads through the first lesson', async ({ page }) => {
+test('by keyboard: Learn leads through the first lesson @nightly', async ({ page }) => {
   const learner = keyboardLearner(page)
   await new Playground(page).open('/', small)
   await learner.press(page.getByTestId('learn'))

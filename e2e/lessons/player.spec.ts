@@ -136,7 +136,9 @@ test('two players in an article on another origin run only in view, and touch no
   expect(errors).toEqual([])
 })
 
-test("a prediction leaves an example's button in view in the smallest frame", async ({ page }) => {
+test("a prediction leaves an example's button in view in the smallest frame @nightly", async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 360, height: 480 })
   await page.goto('/player.html#example=liveness')
   const next = page.getByTestId('example-next')

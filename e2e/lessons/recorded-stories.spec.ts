@@ -50,7 +50,9 @@ test("the browser's engine reaches each story's recorded moment", async ({ page 
   }
 })
 
-test('a story gives up its engine out of view, and continues when it returns', async ({ page }) => {
+test('a story gives up its engine out of view, and continues when it returns @nightly', async ({
+  page,
+}) => {
   await page.route('/article.html', (route) =>
     route.fulfill({
       contentType: 'text/html',

@@ -87,7 +87,10 @@ test('a changed folder continues its workshop, also in a new tab', async ({ page
 test.describe('with the offline cache', () => {
   test.use({ serviceWorkers: 'allow' })
 
-  test('a site that is exported again continues its workshop', async ({ page, context }) => {
+  test('a site that is exported again continues its workshop @nightly', async ({
+    page,
+    context,
+  }) => {
     const site = test.info().outputPath('site')
     const publish = (edition: number) =>
       execFileSync(process.execPath, [command, 'export', site, '--workshop', writeCourse(edition)])

@@ -10,7 +10,7 @@ const commands = {
 }
 
 for (const [name, args] of Object.entries(commands)) {
-  test(`every group of ${name} prints its figures`, async () => {
+  test(`every group of ${name} prints its figures @nightly`, async () => {
     // It runs all groups in turn, and so takes as long as a dozen journeys.
     test.slow()
     const env = { ...process.env, KUBARIUM_BENCH_SMALLEST: '1' }

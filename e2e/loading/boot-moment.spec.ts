@@ -95,7 +95,7 @@ test("a first visit's power button acts before the engine has loaded, and the en
   }
 })
 
-test('a new cluster is drawn before its engine has loaded, and early clicks take effect', async ({
+test('a new cluster is drawn before its engine has loaded, and early clicks take effect @nightly', async ({
   page,
   browser,
 }) => {

@@ -37,7 +37,9 @@ test("an engine's crash is reported, and the page recovers", async ({ page }) =>
   })
 })
 
-test('an unresponsive shared worker is replaced by a dedicated worker', async ({ page }) => {
+test('an unresponsive shared worker is replaced by a dedicated worker @nightly', async ({
+  page,
+}) => {
   await page.addInitScript(() => {
     const NativeSharedWorker = window.SharedWorker
     window.SharedWorker = class extends NativeSharedWorker {

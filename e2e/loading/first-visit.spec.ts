@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { expect, type Locator, type Page, test } from '@playwright/test'
+import { sampleOf } from '../../src/tools/test-run/landing'
 import { Playground, web } from '../support/page'
 import { TypedShell } from '../support/typed-shell'
 
@@ -77,7 +78,7 @@ class FirstTimeUser {
   }
 }
 
-for (const device of ['mouse', 'keyboard'] as const) {
+for (const device of sampleOf(['mouse', 'keyboard'] as const, 2)) {
   test(`a first-time user completes every task by ${device} alone`, async ({ page }) => {
     const user = new FirstTimeUser(page, device)
     const { playground } = user

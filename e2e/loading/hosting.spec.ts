@@ -163,7 +163,7 @@ test('the exported site', async ({ page, browser, servers }) => {
   expect(problems).toEqual([])
 })
 
-test('the exported manual', async ({ page, servers }) => {
+test('the exported manual @nightly', async ({ page, servers }) => {
   const root = `http://127.0.0.1:${await servers.listen(staticHost())}/a/b/docs/`
   const problems = watchProblems(page)
   await page.goto(root.slice(0, -1))

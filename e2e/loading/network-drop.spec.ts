@@ -80,7 +80,9 @@ test('the page waits for each kind of file, and its run replays', async ({ page 
   expect(errors).toEqual([])
 })
 
-test('the page and the player wait for a lesson, and download no other', async ({ page }) => {
+test('the page and the player wait for a lesson, and download no other @nightly', async ({
+  page,
+}) => {
   const lesson = /^(lesson|recorded)-.*json/
   host.drop(lesson)
   await page.goto(`${origin}/#lesson=cluster`)
@@ -96,7 +98,7 @@ test('the page and the player wait for a lesson, and download no other', async (
   expect(new Set(host.requested.filter((name) => lesson.test(name))).size).toBe(2)
 })
 
-test('a file that is gone offers a reload, which continues the run', async ({ page }) => {
+test('a file that is gone offers a reload, which continues the run @nightly', async ({ page }) => {
   const playground = new Playground(page)
   const helm = /^helm-/
   await playground.open(origin, minimal)

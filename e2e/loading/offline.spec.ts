@@ -115,7 +115,7 @@ test('after the first visit the page works offline', async ({ page, context, sit
   await expect(page.getByRole('heading', { level: 1 })).toContainText(/stage/i)
 })
 
-test('two versions on one origin each keep their own files', async ({ context, site }) => {
+test('two versions on one origin each keep their own files @nightly', async ({ context, site }) => {
   const root = test.info().outputPath('host')
   await fs.promises.cp(dist, path.join(root, 'a'), { recursive: true })
   await makeNextVersion(path.join(root, 'a/b'))
@@ -139,7 +139,7 @@ test('two versions on one origin each keep their own files', async ({ context, s
   }
 })
 
-test('an open page keeps its version, announces a new one, and survives a failing host', async ({
+test('an open page keeps its version, announces a new one, and survives a failing host @nightly', async ({
   page,
   context,
   site,

@@ -69,7 +69,7 @@ test('an empty tab becomes WordPress, whose database keeps its rows', async ({ p
   })
 })
 
-test('the keyboard alone builds a homework with an own image', async ({ page }) => {
+test('the keyboard alone builds a homework with an own image @nightly', async ({ page }) => {
   const playground = new Playground(page)
   const { keyboard } = page
   const ask = async (query: string, first: string) => {

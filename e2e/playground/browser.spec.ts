@@ -70,7 +70,9 @@ test('a page follows its ConfigMap, a rollout and a dead worker', async ({ page 
   await expect(panel).toHaveCount(0)
 })
 
-test('a port-forward stays with its pod, and an Ingress reports its errors', async ({ page }) => {
+test('a port-forward stays with its pod, and an Ingress reports its errors @nightly', async ({
+  page,
+}) => {
   const playground = new Playground(page)
   const { panel, content, go, expectStatus } = browserOf(page)
   await playground.open('/', {

@@ -87,7 +87,7 @@ test('no text on the stage collides, is cut or is tiny', async ({ page }) => {
   })
 })
 
-test("no text in a lesson's panel or in the player collides, is cut or is tiny", async ({
+test("no text in a lesson's panel or in the player collides, is cut or is tiny @nightly", async ({
   page,
 }) => {
   await page.setViewportSize(WINDOWS[0]!)

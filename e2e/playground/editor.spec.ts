@@ -336,7 +336,7 @@ test('getting text into the editor', async ({ page }) => {
   })
 })
 
-test('working with tabs', async ({ page }) => {
+test('working with tabs @nightly', async ({ page }) => {
   const editor = await openEditor(page)
 
   await test.step('by keyboard alone: create a tab, type, format, dry run, apply, delete', async () => {
@@ -410,7 +410,7 @@ test('working with tabs', async ({ page }) => {
   })
 })
 
-test('parts of the editor fail to start', async ({ page }) => {
+test('parts of the editor fail to start @nightly', async ({ page }) => {
   const editor = new Editor(page)
   const throwing = { contentType: 'text/javascript', body: 'throw new Error("unsupported")' }
 

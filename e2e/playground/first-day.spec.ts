@@ -53,7 +53,7 @@ test('a first day on minikube outlasts a stop and a reload', async ({ page }) =>
   await expectPage(page, 'Version 2')
 })
 
-test('a first day on kind starts in another cluster, and can be shared', async ({
+test('a first day on kind starts in another cluster, and can be shared @nightly', async ({
   page,
   browser,
 }) => {

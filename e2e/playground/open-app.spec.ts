@@ -104,7 +104,9 @@ test("a link to a repository's zip becomes an app, which a link to the run keeps
   })
 })
 
-test('Fix all makes a dropped app for a cloud run, and its visitors succeed', async ({ page }) => {
+test('Fix all makes a dropped app for a cloud run, and its visitors succeed @nightly', async ({
+  page,
+}) => {
   const playground = new Playground(page)
   const inShop = (text: string) => text.replace('{name: site}', '{name: site, namespace: shop}')
   const archive = zipSync({

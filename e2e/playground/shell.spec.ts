@@ -176,7 +176,7 @@ test('the terminal and the editor', async ({ page, context }) => {
   })
 })
 
-test('long-running commands in the terminal', async ({ page }) => {
+test('long-running commands in the terminal @nightly', async ({ page }) => {
   const playground = new Playground(page)
   await playground.open('/', { spec: {}, hasEditor: false })
   await page.keyboard.press('Backquote')

@@ -20,7 +20,9 @@ test('the stage zooms, paints and stays readable', async ({ page, browser }) => 
   await large.page.close()
 })
 
-test("marks and panels over the stage are in place, and pass axe's checks", async ({ page }) => {
+test("marks and panels over the stage are in place, and pass axe's checks @nightly", async ({
+  page,
+}) => {
   const playground = new Playground(page)
   await playground.open()
   await test.step('Follow', () => checkFollow(playground))

@@ -44,7 +44,7 @@ test('Stop shows what the scheduler, the controllers and a kubelet are for', asy
   })
 })
 
-test("a machine's menu and its submenus fit a phone", async ({ page }) => {
+test("a machine's menu and its submenus fit a phone @nightly", async ({ page }) => {
   const width = 360
   await page.setViewportSize({ width, height: 640 })
   const playground = new Playground(page)

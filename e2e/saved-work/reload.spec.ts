@@ -74,7 +74,7 @@ test('a reload in the middle of a rollout restores the same moment', async ({ pa
   await expect(playground.machine('worker-2')).toHaveAttribute('data-ready', 'Unknown')
 })
 
-test('a reload keeps a running cluster', async ({ page }) => {
+test('a reload keeps a running cluster @nightly', async ({ page }) => {
   const playground = new Playground(page)
   await playground.open('/', minimal)
   await playground.deploy(3)

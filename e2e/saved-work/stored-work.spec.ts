@@ -55,7 +55,7 @@ test('a run that is too long for a link opens from its file, with task and tabs'
   await other.close()
 })
 
-test('opening and naming stored runs', async ({ page }) => {
+test('opening and naming stored runs @nightly', async ({ page }) => {
   await page.addInitScript(() => {
     navigator.storage.persist = async () => false
   })
@@ -100,7 +100,7 @@ test('opening and naming stored runs', async ({ page }) => {
   })
 })
 
-test('a run moves to a file and to another tab', async ({ page, context }) => {
+test('a run moves to a file and to another tab @nightly', async ({ page, context }) => {
   const playground = new Playground(page)
   await playground.open('/', minimal)
   await playground.deploy(2)

@@ -3,8 +3,9 @@ import { presets, specOf } from '../lab/spec/presets'
 import { seconds } from '../sim/time'
 import { scenario } from '../testing/scenario/scenario'
 import { workstationAt } from '../testing/workstation/workstation'
+import { sampleOf } from '../tools/test-run/landing'
 
-it.each(presets)('records no gap while the preset $id boots', (preset) => {
+it.each(sampleOf(presets, 3))('records no gap while the preset $id boots', (preset) => {
   const spec = specOf(preset, 1)
   const c = scenario({ ...spec, workers: Math.min(spec.workers, 3) })
   c.boot()

@@ -19,6 +19,7 @@ import { randomFault, randomWrite } from '../../testing/fixtures/random-inputs'
 import { refOf } from '../../testing/scenario/scenario'
 import { app, cloudFaults, edits, faults, repairs } from '../../testing/swarm/diagnosis/actions'
 import { pick } from '../../testing/swarm/faults'
+import { sampleOf } from '../../tools/test-run/landing'
 import { Engine } from './engine'
 
 const tickMs = 50
@@ -325,51 +326,56 @@ const backgrounds = {
 }
 const seedCount = Number(process.env.KUBARIUM_AUTO_SEEDS ?? 1)
 
-describe.each(Object.entries(backgrounds))('random actions beside %s', (name, background) => {
-  const seeds = Array.from({ length: seedCount }, (_, index) => name.length + 100 * index)
-  it.each(seeds)('are only paced, with seed %i', async (seed) => {
-    const run = await new Watched({ seed }).start()
-    const { causes } = run.engine.cluster.sim
-    const decisions = recordDecisions(run.engine)
-    const random = randomStream(seed, name)
-    run.run(background)
-    for (let count = 0; count < 10; count++) {
-      await run.watch(1 + random.below(12))
-      if (random.chance(300)) run.engine.pace({ type: 'interrupt' })
-      if (random.chance(500)) run.send(randomWrite(random))
-      else await run.perform(randomFault(random, defaultSpec.masters))
-    }
+describe.each(sampleOf(Object.entries(backgrounds), 3))(
+  'random actions beside %s',
+  (name, background) => {
+    const seeds = Array.from({ length: seedCount }, (_, index) => name.length + 100 * index)
+    it.each(seeds)('are only paced, with seed %i', async (seed) => {
+      const run = await new Watched({ seed }).start()
+      const { causes } = run.engine.cluster.sim
+      const decisions = recordDecisions(run.engine)
+      const random = randomStream(seed, name)
+      run.run(background)
+      for (let count = 0; count < 10; count++) {
+        await run.watch(1 + random.below(12))
+        if (random.chance(300)) run.engine.pace({ type: 'interrupt' })
+        if (random.chance(500)) run.send(randomWrite(random))
+        else await run.perform(randomFault(random, defaultSpec.masters))
+      }
 
-    // Each action has a limited number of beats and skips, so a quiet stretch must come.
-    const isRealTime = async () => {
-      const before = run.now
-      const { shown } = await run.watch(70)
-      return shown.length === 0 && Math.abs(run.now - before - seconds(70)) < seconds(1)
-    }
-    for (let tries = 0; !(await isRealTime()); tries++) expect(tries).toBeLessThan(8)
+      // Each action has a limited number of beats and skips, so a quiet stretch must come.
+      const isRealTime = async () => {
+        const before = run.now
+        const { shown } = await run.watch(70)
+        return shown.length === 0 && Math.abs(run.now - before - seconds(70)) < seconds(1)
+      }
+      for (let tries = 0; !(await isRealTime()); tries++) expect(tries).toBeLessThan(8)
 
-    for (const { beat, time } of run.beats) {
-      const delay = time - causes.step(beat.step)!.time
-      expect(delay, `${beat.actor} ${beat.text}`).toBeLessThan(seconds(1.1))
-    }
-    const held = new Set(run.beats.map(({ beat }) => beat.step))
-    const passed = [...decisions].filter(
-      ([id, { size }]) => !held.has(id) && size <= changedPodsMax,
-    )
-    expect(passed.map(([id]) => causes.step(id))).toEqual([])
-    expect([...held].filter((id) => !decisions.has(id))).toEqual([])
+      for (const { beat, time } of run.beats) {
+        const delay = time - causes.step(beat.step)!.time
+        expect(delay, `${beat.actor} ${beat.text}`).toBeLessThan(seconds(1.1))
+      }
+      const held = new Set(run.beats.map(({ beat }) => beat.step))
+      const passed = [...decisions].filter(
+        ([id, { size }]) => !held.has(id) && size <= changedPodsMax,
+      )
+      expect(passed.map(([id]) => causes.step(id))).toEqual([])
+      expect([...held].filter((id) => !decisions.has(id))).toEqual([])
 
-    const { spec, inputs, time, traceHash } = await run.engine.run()
-    const replay = new Engine({ spec, speed: 0, past: { inputs, time }, onFailure: expect.fail })
-    open.push(replay)
-    expect((await replay.run()).traceHash).toBe(traceHash)
-    expect(
-      inputs.filter((input) => 'command' in input && input.command.type === 'speed'),
-    ).toHaveLength(2)
-  })
-})
+      const { spec, inputs, time, traceHash } = await run.engine.run()
+      const replay = new Engine({ spec, speed: 0, past: { inputs, time }, onFailure: expect.fail })
+      open.push(replay)
+      expect((await replay.run()).traceHash).toBe(traceHash)
+      expect(
+        inputs.filter((input) => 'command' in input && input.command.type === 'speed'),
+      ).toHaveLength(2)
+    })
+  },
+)
 
-it.each(Array.from({ length: seedCount + 1 }, (_, index) => index + 7))(
+const skipSeeds = Array.from({ length: seedCount + 1 }, (_, index) => index + 7)
+
+it.each(sampleOf(skipSeeds, 2))(
   'DG14: skips only while something is waiting, with seed %i',
   async (seed) => {
     const isCloud = seed % 3 === 0

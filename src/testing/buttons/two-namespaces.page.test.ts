@@ -8,6 +8,7 @@ import type { PersistentVolume, PersistentVolumeClaim } from '../../api/generate
 import type { KubeObject } from '../../api/object'
 import type { LabCommand } from '../../lab/commands/commands'
 import { randomStream } from '../../sim/random'
+import { sampleOf } from '../../tools/test-run/landing'
 import { actionsFor, type ObjectAction } from '../../ui/commands/actions'
 import { subjectOf } from '../../ui/session/objects/object-path'
 import { ObjectTable } from '../../ui/session/objects/table'
@@ -189,7 +190,7 @@ beforeAll(async () => {
   await page.until(() => expect(boundDisks()).toHaveLength(12))
 })
 
-it.each(objects)(
+it.each(sampleOf(objects, 2))(
   'keeps the menu of a $kind in its namespace, and asks about data',
   async (object) => {
     const namespace = anyNamespace()

@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { sampleOf } from '../../tools/test-run/landing'
 import { effectsBeforeCauses } from './caption-order'
 import { causeDemos } from './cause-demos'
 import { knownCrashes } from './crash-demo'
@@ -23,7 +24,7 @@ function recorded(): ReadonlyMap<string, string> {
  */
 describe('the captions of a demo', () => {
   const transcripts: string[] = []
-  it.each(demos)('$title', (demo) => {
+  it.each(sampleOf(demos, 2))('$title', (demo) => {
     const runner = new DemoRunner(demo.spec)
     demo.play(runner)
     const text = [`# ${demo.title}`, ...runner.transcript()].join('\n')

@@ -9,7 +9,7 @@ import type { BotEvent } from '../../lessons/bot/plays'
 import { revisionOf } from '../../lessons/format/revision'
 import answers from '../../lessons/predictions/answers.json'
 import { choiceLetter } from '../../lessons/predictions/solution'
-import { THIS_BUILD } from '../../ui/session/runs/this-build'
+import { isLanding } from '../../tools/test-run/landing'
 import { narratorLine } from '../gallery/narrator-line'
 import { parseValidLesson } from '../stored/student'
 import { challengeCauses } from './challenge-causes'
@@ -21,8 +21,6 @@ import { watchHiddenVisits, watchResults } from './watch-results'
 
 /** The number of `shard-N.test.ts` files. Vitest runs files in parallel, but not their tests. */
 const shardCount = 4
-/** In CI, one lesson in this many gets the plays beyond its first solutions. */
-const fullPlayInterval = 5
 /** How long a step may keep a learner waiting under Auto, on the bot's fake wall clock. */
 const waitSecondsMax = 30
 
@@ -99,21 +97,15 @@ async function expectToPass(lesson: LessonCase, seed: number): Promise<void> {
   expect(answers, 'Update src/lessons/predictions/answers.json').toMatchObject({ [id]: entry })
 }
 
-/**
- * Whether CI gives a lesson all its plays: if it was edited since they were last recorded as passed, or
- * if it is its turn, which changes with each minor version.
- */
-export function isPlayedFully({ path, text }: LessonCase, index: number): boolean {
-  const minorVersion = Number(THIS_BUILD.version?.split('.')[1])
-  const isEdited = (playedTexts as Record<string, string>)[path] !== hashOfText(text)
-  return isEdited || (minorVersion + index) % fullPlayInterval === 0
-}
+/** Whether a landing gives a lesson all its plays, because it was edited since they last passed. */
+export const isPlayedFully = ({ path, text }: LessonCase): boolean =>
+  (playedTexts as Record<string, string>)[path] !== hashOfText(text)
 
 /** Returns every fourth lesson of the catalog. Shards are numbered from 1. */
 export function lessonsOfShard(shard: number): readonly LessonCase[] {
-  const cases = loadedLessons.map((lesson, index) => ({
+  const cases = loadedLessons.map((lesson) => ({
     ...lesson,
-    playsOnlyFirstSolutions: Boolean(process.env.CI) && !isPlayedFully(lesson, index),
+    playsOnlyFirstSolutions: isLanding && !isPlayedFully(lesson),
   }))
   return cases.filter((_, index) => index % shardCount === shard - 1)
 }

@@ -1,6 +1,8 @@
 // Each example's one play: its goals, the narrator's words, its export and the pictures of its lines.
 // examples.txt has the narrator's two places after each step, and right-choices.json has the answer of each
 // prediction, for the test against guessing. `-u` rewrites both.
+import fs from 'node:fs'
+import path from 'node:path'
 import { expect, it } from 'vitest'
 import { Engine } from '../../hosts/engine/engine'
 import { FakeWallClock } from '../../hosts/server/fake-wall-clock'
@@ -9,6 +11,7 @@ import type { BotEvent } from '../../lessons/bot/plays'
 import { testLesson } from '../../lessons/bot/test-lesson'
 import { examples } from '../../lessons/examples/catalog'
 import { choiceLetter } from '../../lessons/predictions/solution'
+import { isLanding, sampleOf } from '../../tools/test-run/landing'
 import { exportManifests } from '../../transfer/export/export-manifests'
 import { openExampleTab } from '../../ui/editor/editor-commands'
 import { checkStatements } from '../checkers/statements/check-statements'
@@ -24,7 +27,9 @@ const transcript: string[] = []
 const rightLetters: Record<string, string> = {}
 const target = new ExportTarget()
 
-it.each(examples.filter(({ loadText }) => loadText))('DG11: $id plays', async (example) => {
+const playable = examples.filter(({ loadText }) => loadText)
+
+it.each(sampleOf(playable, 3))('DG11: $id plays', async (example) => {
   const engines: Engine[] = []
   const falsehoods: string[] = []
   const startCluster = (spec: ClusterSpec) => {
@@ -61,8 +66,13 @@ it.each(examples.filter(({ loadText }) => loadText))('DG11: $id plays', async (e
   expect(await faultyPictures(page)).toEqual([])
 })
 
-it('has this transcript', () =>
+it.runIf(isLanding)("has the transcript's lines for the examples that a landing plays", () => {
+  const recorded = fs.readFileSync(path.join(import.meta.dirname, 'examples.txt'), 'utf8')
+  expect(transcript.filter((line) => !recorded.includes(`${line}\n`))).toEqual([])
+})
+
+it('has this transcript @nightly', () =>
   expect(`${transcript.join('\n')}\n`).toMatchFileSnapshot('examples.txt'))
 
-it('has these right choices', () =>
+it('has these right choices @nightly', () =>
   expect(`${JSON.stringify(rightLetters, null, 2)}\n`).toMatchFileSnapshot('right-choices.json'))

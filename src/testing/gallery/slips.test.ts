@@ -8,6 +8,7 @@ import { withLineEdit } from '../../manifest/repair/line-edit'
 import { textReviewer } from '../../manifest/repair/review-text'
 import { randomStream } from '../../sim/random'
 import { jsonEqual } from '../../std/json-equal'
+import { sampleOf } from '../../tools/test-run/landing'
 
 const SLIPS: readonly ((line: string) => string)[] = [
   (line) => ` ${line}`,
@@ -37,28 +38,31 @@ it('offers no repair for an example', () => {
   expect(offers).toEqual([])
 })
 
-it.each([1, 2, 3])('names the slipped line, and restores the meaning (seed %i)', (seed) => {
-  const random = randomStream(seed, 'slips')
-  const pick = <T>(list: readonly T[]) => list[random.below(list.length)]!
-  const verdicts = { restored: 0, otherLine: 0, otherMeaning: 0, none: 0 }
-  for (let count = 0; count < SLIPS_PER_SEED;) {
-    const original = pick(documents)
-    const lines = original.split('\n')
-    const index = random.below(lines.length)
-    if (!/^\s*[^\s#]/.test(lines[index]!)) continue
-    const text = lines.with(index, pick(SLIPS)(lines[index]!)).join('\n')
-    const [repair] = repairsOf(text)
-    if (inspect(text, schema).faults.length === 0) {
-      expect(repair, text).toBeUndefined()
-      continue
+it.each(sampleOf([1, 2, 3], 3))(
+  'names the slipped line, and restores the meaning (seed %i)',
+  (seed) => {
+    const random = randomStream(seed, 'slips')
+    const pick = <T>(list: readonly T[]) => list[random.below(list.length)]!
+    const verdicts = { restored: 0, otherLine: 0, otherMeaning: 0, none: 0 }
+    for (let count = 0; count < SLIPS_PER_SEED;) {
+      const original = pick(documents)
+      const lines = original.split('\n')
+      const index = random.below(lines.length)
+      if (!/^\s*[^\s#]/.test(lines[index]!)) continue
+      const text = lines.with(index, pick(SLIPS)(lines[index]!)).join('\n')
+      const [repair] = repairsOf(text)
+      if (inspect(text, schema).faults.length === 0) {
+        expect(repair, text).toBeUndefined()
+        continue
+      }
+      count += 1
+      if (!repair) verdicts.none += 1
+      else if (!jsonEqual(valuesOf(withLineEdit(text, repair)), valuesOf(original)))
+        verdicts.otherMeaning += 1
+      else if (repair.line !== index + 1) verdicts.otherLine += 1
+      else verdicts.restored += 1
     }
-    count += 1
-    if (!repair) verdicts.none += 1
-    else if (!jsonEqual(valuesOf(withLineEdit(text, repair)), valuesOf(original)))
-      verdicts.otherMeaning += 1
-    else if (repair.line !== index + 1) verdicts.otherLine += 1
-    else verdicts.restored += 1
-  }
-  // A custom resource has no schema here, so a few slips have two equally good repairs.
-  expect(verdicts.restored, JSON.stringify(verdicts)).toBeGreaterThanOrEqual(97)
-})
+    // A custom resource has no schema here, so a few slips have two equally good repairs.
+    expect(verdicts.restored, JSON.stringify(verdicts)).toBeGreaterThanOrEqual(97)
+  },
+)

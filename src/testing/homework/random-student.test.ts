@@ -2,6 +2,7 @@
 import 'fake-indexeddb/auto'
 import { afterAll, beforeEach, expect, it } from 'vitest'
 import { type Random, randomStream } from '../../sim/random'
+import { sampleOf } from '../../tools/test-run/landing'
 import { encodeLessonHash } from '../../ui/lessons/homework/lesson-link'
 import { allRuns, setRunName } from '../../ui/session/runs/storage'
 import { openTabs, resetBrowser, Tab, until } from './tab'
@@ -60,29 +61,28 @@ const actions: { readonly [name: string]: (tab: Tab, random: Random) => Promise<
 beforeEach(resetBrowser)
 afterAll(resetBrowser)
 
-it.each(Array.from({ length: SEEDS }, (_, index) => FIRST_SEED + index))(
-  'seed %i',
-  async (seed) => {
-    const random = randomStream(seed, 'student')
-    const names = Object.keys(actions)
-    const solved = new Set<number>()
-    const earned = () => STEPS.filter((step) => solved.has(step))
-    const history: string[] = []
-    let tab = await Tab.open(link)
-    for (let count = 0; count < ACTIONS_PER_SEED; count += 1) {
-      const { step, doneAt } = tab.lesson.status
-      if (doneAt === undefined && random.chance(600)) {
-        history.push(`solve ${step}`)
-        await tab.solve(solutionOf(step))
-        solved.add(step)
-        if (random.chance(700)) await tab.code.nextStep(tab.page).then(() => tab.settle())
-      }
-      const name = names[random.below(names.length)]!
-      history.push(name)
-      const front = await actions[name]!(tab, random)
-      if (front instanceof Tab) tab = front
-      await until(() => expect(tab.stepsDoneInMenu(), history.join()).toEqual(earned()))
+const seeds = Array.from({ length: SEEDS }, (_, index) => FIRST_SEED + index)
+
+it.each(sampleOf(seeds, 4))('seed %i', async (seed) => {
+  const random = randomStream(seed, 'student')
+  const names = Object.keys(actions)
+  const solved = new Set<number>()
+  const earned = () => STEPS.filter((step) => solved.has(step))
+  const history: string[] = []
+  let tab = await Tab.open(link)
+  for (let count = 0; count < ACTIONS_PER_SEED; count += 1) {
+    const { step, doneAt } = tab.lesson.status
+    if (doneAt === undefined && random.chance(600)) {
+      history.push(`solve ${step}`)
+      await tab.solve(solutionOf(step))
+      solved.add(step)
+      if (random.chance(700)) await tab.code.nextStep(tab.page).then(() => tab.settle())
     }
-    expect(await tab.stepsDoneInResult(), history.join()).toEqual(earned())
-  },
-)
+    const name = names[random.below(names.length)]!
+    history.push(name)
+    const front = await actions[name]!(tab, random)
+    if (front instanceof Tab) tab = front
+    await until(() => expect(tab.stepsDoneInMenu(), history.join()).toEqual(earned()))
+  }
+  expect(await tab.stepsDoneInResult(), history.join()).toEqual(earned())
+})

@@ -1,10 +1,13 @@
 // The narrator's lines after ordinary actions on the demo's app. `-u` rewrites transcripts.txt.
 
+import fs from 'node:fs'
+import path from 'node:path'
 import { expect, it } from 'vitest'
 import { type ActionReport, placesText } from '../../lab/explanations/result'
 import type { ClusterSpec } from '../../lab/spec/spec'
 import { demoManifest } from '../../lessons/demo/manifest'
 import { millis, minutes, seconds } from '../../sim/time'
+import { isLanding, sampleOf } from '../../tools/test-run/landing'
 import { workload } from '../captions/demo'
 import { InvariantReporter } from '../checkers/reporter'
 import { ResultRules } from '../checkers/result-rules'
@@ -297,7 +300,7 @@ function follow(c: Scenario, rules: ResultRules, line: string): readonly string[
 }
 
 it('reports the progress and the result of each action', async () => {
-  const transcript = scripts.flatMap(([title, spec, ...lines]) => {
+  const transcript = sampleOf(scripts, 3).map(([title, spec, ...lines]) => {
     const c = scenario({ masters: 1, ...spec }, { freezes: false })
     c.boot()
     void c.cluster.results
@@ -309,7 +312,9 @@ it('reports the progress and the result of each action', async () => {
       `$ ${line.replace(/\s+/g, ' ')}`,
       ...follow(c, rules, line),
     ])
-    return [`# ${title}`, ...output, '']
+    return [`# ${title}`, ...output, ''].join('\n')
   })
-  await expect(transcript.join('\n')).toMatchFileSnapshot('transcripts.txt')
+  if (!isLanding) return expect(transcript.join('\n')).toMatchFileSnapshot('transcripts.txt')
+  const recorded = fs.readFileSync(path.join(import.meta.dirname, 'transcripts.txt'), 'utf8')
+  for (const part of transcript) expect(recorded).toContain(part)
 })

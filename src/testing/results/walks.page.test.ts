@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import type { Entry } from '../../lab/diagnosis/diagnosis'
 import type { LabState } from '../../lab/state'
 import { randomStream } from '../../sim/random'
+import { sampleOf } from '../../tools/test-run/landing'
 import { engines } from '../page/lifecycle'
 import { renderPage, type TestPage } from '../page/page'
 import { textOf } from '../page/queries'
@@ -42,7 +43,7 @@ function compare(
   return entries.length
 }
 
-it.each(seeds)('DG13: the narrator agrees with the cards, seed %i', async (seed) => {
+it.each(sampleOf(seeds, 2))('DG13: the narrator agrees with the cards, seed %i', async (seed) => {
   const page = await renderPage({ spec: { seed, masters: seed % 2 ? 1 : 3, storage: true } })
   const { cluster, transport } = engines.at(-1)!
   const random = randomStream(seed, 'swarm/page')

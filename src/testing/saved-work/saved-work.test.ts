@@ -1,6 +1,7 @@
 // @vitest-environment jsdom
 import 'fake-indexeddb/auto'
 import { afterEach, expect, it, vi } from 'vitest'
+import { sampleOf } from '../../tools/test-run/landing'
 import * as backupClient from '../../ui/app/class/record/backup-client'
 import { nextContent } from '../../ui/app/class/record/backup-content'
 import { ClassRecord } from '../../ui/app/class/record/class-record'
@@ -47,11 +48,11 @@ async function play(swarm: typeof runRecordSwarm, seed: number): Promise<void> {
   }
 }
 
-it.each(seeds)("SW1–SW4 hold for a teacher's record with seed %i", (seed) =>
+it.each(sampleOf(seeds, 4))("SW1–SW4 hold for a teacher's record with seed %i", (seed) =>
   play(runRecordSwarm, seed),
 )
 
-it.each(seeds)("SW1–SW4 SW6 SW8–SW13 hold for a student's work with seed %i", (seed) =>
+it.each(sampleOf(seeds, 4))("SW1–SW4 SW6 SW8–SW13 hold for a student's work with seed %i", (seed) =>
   play(runStudentSwarm, seed),
 )
 

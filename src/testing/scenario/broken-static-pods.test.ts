@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { entryOf, machineId } from '../../lab/diagnosis/diagnosis'
 import { longText, problemsOf } from '../../lab/diagnosis/text'
 import { minutes, seconds } from '../../sim/time'
+import { sampleOf } from '../../tools/test-run/landing'
 import { workstationAt } from '../workstation/workstation'
 import { type Scenario, scenario } from './scenario'
 
@@ -75,7 +76,7 @@ const components: { readonly [name: string]: { title: string; mistakes: readonly
   'kube-scheduler': { title: 'the scheduler', mistakes: ofClients },
 }
 
-const cases = [1, 3].flatMap((masters) =>
+const cases = sampleOf([1, 3], 2).flatMap((masters) =>
   Object.keys(components).map((name) => ({ masters, name })),
 )
 

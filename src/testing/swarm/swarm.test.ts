@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { sampleOf } from '../../tools/test-run/landing'
 import { runSeed } from './run-seed'
 
 /**
@@ -16,7 +17,7 @@ const regressionSeeds = [5157, 20048, 30000, 30070, 30356]
  * - 36: no worker is left, and external clients must still reach a Service.
  */
 const cloudSeeds = [1, 30, 36]
-const seeds = [...Array.from({ length: 5 }, (_, i) => i + 1), ...regressionSeeds]
+const seeds = [...sampleOf([1, 2, 3, 4, 5], 3), ...regressionSeeds]
 
 const traceHashBySeed = new Map<number, string>()
 

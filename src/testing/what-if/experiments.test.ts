@@ -193,7 +193,7 @@ it('names the budget that blocks a drain, and offers only a fix that unblocks it
   expect(fix).toBeUndefined()
 })
 
-it('takes the app of "Make it survive" to the failures that it must have', async () => {
+it('takes the app of "Make it survive" to the failures that it must have @nightly', async () => {
   const parsed = parseLesson(await findLesson('make-it-survive')!.loadText())
   if (!parsed.ok) throw new Error(parsed.problems[0]?.message)
   const titlesAt = async (step: number) => {

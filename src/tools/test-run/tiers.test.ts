@@ -30,7 +30,7 @@ function readJsonOutput<T>(program: string, ...args: string[]): T {
     encoding: 'utf8',
     // Some randomized end-to-end tests are defined only if these variables request at least one
     // round.
-    env: { ...process.env, KUBARIUM_ROUNDS: '1', KUBARIUM_FIRST: '1' },
+    env: { ...process.env, KUBARIUM_ROUNDS: '1', KUBARIUM_FIRST: '1', KUBARIUM_NIGHTLY: '1' },
   })
   return JSON.parse(output) as T
 }

@@ -50,7 +50,7 @@ async function type(page: TestPage, line: string): Promise<string> {
   return (result?.ok && result.typed?.stdout) || ''
 }
 
-it('leads through a worker, two masters and the replicas, once', async () => {
+it('leads through a worker, two masters and the replicas, once @nightly', async () => {
   const page = await firstVisit({ ...newClusterDefaults, masters: 3, workers: 3 })
   const press = () => page.click(page.select('[data-bubble]'))
   const untilStep = (id: string) =>

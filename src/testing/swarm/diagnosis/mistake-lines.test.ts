@@ -4,6 +4,7 @@ import type { KubeObject } from '../../../api/object'
 import { type Diagnosis, entryOf, type FieldPath } from '../../../lab/diagnosis/diagnosis'
 import { shortText } from '../../../lab/diagnosis/text'
 import { parseManifest } from '../../../manifest/parse/parse-manifest'
+import { sampleOf } from '../../../tools/test-run/landing'
 import { readDrafts } from '../../../ui/editor/drafts/read-drafts'
 import { lineNotes } from '../../../ui/editor/notes/line-notes'
 import type { Planted } from './plant'
@@ -59,7 +60,7 @@ async function notesOn(text: string, diagnosis: Diagnosis) {
   )
 }
 
-it.each(Object.keys(styles))(
+it.each(sampleOf(Object.keys(styles), 4))(
   'DG1–DG3: every planted mistake is named, and noted on its line in %s',
   async (style) => {
     const { cases, diagnosis } = found

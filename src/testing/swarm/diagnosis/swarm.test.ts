@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import type { LabCommand } from '../../../lab/commands/commands'
 import type { ClusterSpec } from '../../../lab/spec/spec'
 import { minutes, seconds } from '../../../sim/time'
+import { sampleOf } from '../../../tools/test-run/landing'
 import { scenario } from '../../scenario/scenario'
 import { app, type Input } from './actions'
 import { runMistakes } from './run-mistakes'
@@ -100,7 +101,7 @@ it.each([
 
 // The last three test the checkers: an incident between two samples, a dead endpoint that few
 // requests reach, and an unbound claim whose pod is gone.
-it.each([3, 5, 19, 7005, 7009, 140043])(
+it.each([...sampleOf([19, 3, 5], 3), 7005, 7009, 140043])(
   'DG4–DG9, DG11, DG12: the diagnosis and the results are true after random actions, seed %i',
   (seed) => {
     // A run can end without etcd, and then has no revision to count.

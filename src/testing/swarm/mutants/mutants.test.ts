@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { sampleOf } from '../../../tools/test-run/landing'
 import { type Mutant, mutants } from './catalogue'
 import { applyEdit, bundleMutant } from './mutate'
 import { firstFailure } from './suite'
@@ -10,14 +11,17 @@ const selected = process.env.KUBARIUM_ALL_MUTANTS
   : mutants.filter((mutant) => !isSlow(mutant))
 
 describe('a bug injected into the engine', () => {
-  it.each(mutants.filter(isSlow))('$name: fits the source', (mutant) => {
+  it.each(mutants)('$name: fits the source', (mutant) => {
     expect(applyEdit(mutant)).toContain(mutant.by)
   })
 
-  it.each(selected)('$name: is caught', async ({ suite, test, expectedFailure, ...edit }) => {
-    const failure = await firstFailure(await bundleMutant(suite, edit), test)
-    expect(failure ?? 'no failure').toMatch(expectedFailure)
-  })
+  it.each(sampleOf(selected, 3))(
+    '$name: is caught',
+    async ({ suite, test, expectedFailure, ...edit }) => {
+      const failure = await firstFailure(await bundleMutant(suite, edit), test)
+      expect(failure ?? 'no failure').toMatch(expectedFailure)
+    },
+  )
 
   it('is the cause of the failure: the suite passes without it', async () => {
     const bundle = await bundleMutant('testing/checkers/etcd-registers.test.ts', undefined)

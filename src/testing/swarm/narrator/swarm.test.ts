@@ -1,6 +1,7 @@
 // A few seeds of the narrator's swarm, and the lectures in which it once said something false.
 import { expect, it } from 'vitest'
 import { seconds } from '../../../sim/time'
+import { sampleOf } from '../../../tools/test-run/landing'
 import { stopComponent } from './actions'
 import { applyLine, appNames, policyOf, webOf } from './apps'
 import { Lecture, runNarratorSeed } from './run-seed'
@@ -164,6 +165,6 @@ it('shows an unrelated action its own result, and then the healing that went on 
   expect(lecture.result).toMatch(/^(?!ConfigMap).*evicted/)
 })
 
-it.each([1, 2, 4])('NR1–NR4: the narrator is true in seed %i', (seed) => {
+it.each(sampleOf([1, 2, 4], 3))('NR1–NR4: the narrator is true in seed %i', (seed) => {
   expect(runNarratorSeed(seed).counts.size).toBeGreaterThan(5)
 })

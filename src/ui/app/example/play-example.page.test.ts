@@ -105,7 +105,7 @@ it("stops the user's running clock meanwhile, and runs it again afterwards", asy
   expect(await timeNow()).toBeGreaterThan(time)
 })
 
-it('returns to a lesson after ten examples of a class, and after a reload', async () => {
+it('returns to a lesson after ten examples of a class, and after a reload @nightly', async () => {
   const page = await renderPage({ spec })
   void openLesson(page.owner, (await loadBuiltInLesson('desired-state'))!)
   await page.shows(() => expect(lessonStore(page.owner).getState().open).toBeDefined())
