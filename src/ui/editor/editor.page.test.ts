@@ -82,7 +82,7 @@ it('corrects a misspelled selector and field by a button, with Undo', async () =
   const right = web(1, 'nginx')
   const wrong = right.replace(/(kind: Service[\s\S]*app: )web/, '$1wbe')
   await page.write(wrong)
-  await page.click(await page.shows(() => page.role('button', 'Use app=web')))
+  await page.click(await page.shows(() => page.role('button', 'Use web')))
   await page.shows(() => expect(text()).toBe(right))
   await page.click('undo')
   await page.shows(() => expect(text()).toBe(wrong))
