@@ -214,6 +214,11 @@ it('an addition to a running Deployment with a disk keeps its rollout from hangi
       .fields.map(({ path }) => path[1])
   expect(pathsOf(app)).toEqual(['template'])
   expect(pathsOf({ ...app, live: rolling })).toEqual(['template', 'strategy'])
+  const ownFields = { strategy: { rollingUpdate: { maxSurge: 0 } }, replicas: 2 }
+  for (const [field, value] of Object.entries(ownFields)) {
+    const own = withField(rolling, [0, 'spec', field], value) as KubeObject[]
+    expect(pathsOf({ ...app, file: own, live: own })).toEqual(['template'])
+  }
 })
 
 it('an autoscaler says that it removes replicas', () => {

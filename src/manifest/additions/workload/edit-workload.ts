@@ -62,8 +62,13 @@ export function recreateStrategy({ kind, object }: Workload): readonly FieldEdit
 const changesPods = ({ templatePath }: Workload, edits: readonly FieldEdit[]) =>
   edits.some(({ path }) => path[templatePath.length] === 'spec')
 
-/** A rolling update hangs if its new pod lands on another node than the old pod with the disk. */
+/**
+ * A rolling update hangs if its new pod lands on another node than the old pod with the disk. A strategy
+ * that the user wrote stays, and so does the default for several pods, which `Recreate` would all stop.
+ */
 function rolloutEdits(survey: Survey, workload: Workload, edits: readonly FieldEdit[]) {
+  const { strategy, replicas = 1 } = (workload.object as Deployment).spec
+  if (strategy || replicas > 1) return []
   const startsRollout = survey.live(workload.object) && changesPods(workload, edits)
   const setsStrategy = edits.some(({ path }) => path[1] === 'strategy')
   const mayHang = startsRollout && !setsStrategy && hasExclusiveClaim(survey, workload)
