@@ -15,6 +15,8 @@ import { usePage, useRun, useSession } from '../../session/owners/contexts'
 import { SHARED_COPY_WARNING } from '../../session/runs/copy-record'
 import { notify, openDialog } from '../../session/view/ui-state'
 
+const TITLE = 'Share this cluster'
+
 /** The dialog that copies a link or embed code for the cluster in its current state. */
 export function ShareDialog() {
   const page = usePage()
@@ -24,6 +26,7 @@ export function ShareDialog() {
   const [isExercise, setExercise] = useState(false)
   /** The text that the browser refused to copy, shown for copying by hand. */
   const [uncopied, setUncopied] = useState<string>()
+  const files = useSharedFiles()
   const close = () => openDialog(page, undefined)
   const share = async (form: 'link' | 'frame') => {
     const link = runLink(session, { note, isExercise })
@@ -41,8 +44,17 @@ export function ShareDialog() {
       'This run is too long for a link, so it was saved as a file. Share the file instead.',
     )
   }
+  // The form waits for the list of files, which would otherwise move the buttons during a click.
+  if (files === 'loading')
+    return (
+      <DialogFrame title={TITLE} onClose={close}>
+        <p role="status" className="text-sm text-muted">
+          Looking for the files that the link will have…
+        </p>
+      </DialogFrame>
+    )
   return (
-    <DialogFrame title="Share this cluster" onClose={close}>
+    <DialogFrame title={TITLE} onClose={close}>
       <form
         className="grid gap-4 text-sm"
         data-testid="share"
@@ -55,7 +67,7 @@ export function ShareDialog() {
           Whoever opens the link gets this cluster as it is now, with all your commands and the
           values of your Secrets. Nothing is uploaded: it's all in the link.
         </p>
-        <SharedFiles />
+        {files !== 'failed' && <SharedFiles names={files} />}
         {isCopy && (
           <p
             role="note"
@@ -93,19 +105,24 @@ export function ShareDialog() {
   )
 }
 
-/** Names the open tabs that a link shares, and the files whose text is in its run. */
-function SharedFiles() {
+type FileNames = readonly string[] | 'loading' | 'failed'
+
+/** Returns the names of the open tabs that a link shares, and of the files that its run has. */
+function useSharedFiles(): FileNames {
   const { page, engine } = useSession()
-  const [names, setNames] = useState<readonly string[]>()
+  const [names, setNames] = useState<FileNames>('loading')
   useEffect(() => {
     const tabs = currentSharedPage(page, { note: '' }).texts.map(({ name }) => name)
     engine.lab.run().then(
       (run) => setNames([...new Set([...tabs, ...filesIn(run)])]),
       // A stopped engine can't make a link either.
-      () => setNames(undefined),
+      () => setNames('failed'),
     )
   }, [page, engine])
-  if (!names) return null
+  return names
+}
+
+function SharedFiles({ names }: { readonly names: readonly string[] }) {
   if (names.length === 0) return <p data-testid="shared-files">The link has none of your files.</p>
   return (
     <div className="grid gap-1">
