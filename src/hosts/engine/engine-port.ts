@@ -10,7 +10,10 @@ export interface EngineCallbacks {
   readonly onError: (reason: string) => void
 }
 
-/** A worker that sends no message for this long is taken to be hung, or to have failed to load. */
+/**
+ * A worker that sends no message for this long has failed to load, or is still downloading. If it
+ * stays silent for as long again after the download, it is taken to be hung.
+ */
 const firstResponseTimeoutMs = 10_000
 
 /**
@@ -39,7 +42,10 @@ export function openEnginePort(
     for (const message of unacknowledged) port.post(message)
     acknowledge()
   }
-  const timer = setTimeout(replaceWorker, firstResponseTimeoutMs)
+  let timer = setTimeout(async () => {
+    await downloadWorker(workerUrl)
+    if (unacknowledged) timer = setTimeout(replaceWorker, firstResponseTimeoutMs)
+  }, firstResponseTimeoutMs)
   const firstCallbacks: EngineCallbacks = {
     onMessage(message) {
       acknowledge()
