@@ -21,7 +21,7 @@ import { csiDriverAddOn } from '../add-ons/csi-driver'
 import { fitToNodes } from '../add-ons/fit-to-nodes'
 import { gatewayAddOn, gatewayDefinitions } from '../add-ons/gateway'
 import { ingressController, ingressNginxAddOn } from '../add-ons/ingress-nginx'
-import { awaitIngressNeed, isInstalledEarly } from '../add-ons/late-ingress'
+import { awaitAddOnNeed, isInstalledEarly } from '../add-ons/late-add-ons'
 import { localStorageAddOn } from '../add-ons/local-storage'
 import { metallbAddOn } from '../add-ons/metallb'
 import { metricsServerAddOn } from '../add-ons/metrics-server'
@@ -110,21 +110,33 @@ class Kubeadm {
     yield* wait(this.#env.clock.sleep(extrasDelay, 'kubeadm.extras'))
     for (const definition of gatewayDefinitions) yield* this.#applyDefinition(definition)
     const { manifests, webhook } = ingressNginxAddOn(spec)
-    const all = [...manifests, ...gatewayAddOn(spec)]
-    if (spec.lateIngress) return yield* this.#install(all.filter(isInstalledEarly))
-    yield* this.#install(all)
-    yield* this.#installIngressWebhook(webhook)
+    yield* this.#installDuringBoot([...manifests, ...gatewayAddOn(spec)], spec)
+    if (!spec.lateAddOns) yield* this.#installIngressWebhook(webhook)
   }
 
-  /** Installs what `lateIngress` has left out of the boot, once it is needed. */
-  *installLateIngress(spec: ClusterSpec): Task<void> {
-    yield* awaitIngressNeed(this.#env, this.#client)
+  #installDuringBoot(manifests: Manifests, { lateAddOns }: ClusterSpec): Task<void> {
+    return this.#install(lateAddOns ? manifests.filter(isInstalledEarly) : manifests)
+  }
+
+  /** Installs what `lateAddOns` has left out of the boot, once it is needed. */
+  *installLateAddOns(spec: ClusterSpec): Task<void> {
+    yield* awaitAddOnNeed(this.#env, this.#client)
     const { manifests, webhook } = ingressNginxAddOn(spec)
-    const late = [...manifests, ...gatewayAddOn(spec)].filter((one) => !isInstalledEarly(one))
+    const install = (addOn: Manifests) => this.#env.spawn(this.#installAfterBoot(addOn))
+    const installations = [
+      spec.ingress && install([...manifests, ...gatewayAddOn(spec)]),
+      spec.storage && install(csiDriverAddOn(spec)),
+      spec.metrics && install(metricsServerAddOn(spec)),
+    ]
+    for (const installed of installations) if (installed) yield* wait(installed)
+    if (spec.ingress) yield* this.#installIngressWebhook(webhook)
+  }
+
+  *#installAfterBoot(manifests: Manifests): Task<void> {
+    const late = manifests.filter((one) => !isInstalledEarly(one))
     // A Service that came before its Deployment would be diagnosed as selecting nothing.
     yield* this.#install(late.filter(([ref]) => ref !== SERVICES))
     yield* this.#install(late.filter(([ref]) => ref === SERVICES))
-    yield* this.#installIngressWebhook(webhook)
   }
 
   /**
@@ -155,12 +167,14 @@ class Kubeadm {
     if (!spec.storage) return
     yield* this.#awaitNetwork(spec)
     yield* wait(this.#env.clock.sleep(extrasDelay, 'kubeadm.extras'))
-    yield* this.#install(csiDriverAddOn(spec))
+    yield* this.#installDuringBoot(csiDriverAddOn(spec), spec)
   }
 
   /** Starts to install metrics-server, if the cluster spec enables it. */
   startInstallingMetrics(spec: ClusterSpec): Future<void> {
-    return this.#env.spawn(this.#install(spec.metrics ? metricsServerAddOn(spec) : []))
+    return this.#env.spawn(
+      this.#installDuringBoot(spec.metrics ? metricsServerAddOn(spec) : [], spec),
+    )
   }
 
   /** Installs the cluster autoscaler or MetalLB, depending on the provider. */
@@ -324,16 +338,12 @@ export function installAddOns(spec: ClusterSpec): ProcessFactory {
 }
 
 /**
- * The one-off unit that starts the controllers of a cluster with `lateIngress`. It runs on the first
+ * The one-off unit that starts the add-ons of a cluster with `lateAddOns`. It runs on the first
  * two masters, because the user may power one off before then.
  */
-export function lateIngressUnits(spec: ClusterSpec, master: number): Unit[] {
-  if (!spec.ingress || !spec.lateIngress || master > 2) return []
-  const name = 'start-ingress'
-  const factory = oneShotProcess(
-    spec,
-    (kubeadm) => kubeadm.installLateIngress(spec),
-    `${name}/done`,
-  )
-  return [{ name, factory, once: true, description: 'Start the ingress and Gateway controllers' }]
+export function lateAddOnUnits(spec: ClusterSpec, master: number): Unit[] {
+  if (!spec.lateAddOns || master > 2) return []
+  const name = 'start-add-ons'
+  const factory = oneShotProcess(spec, (kubeadm) => kubeadm.installLateAddOns(spec), `${name}/done`)
+  return [{ name, factory, once: true, description: 'Start the optional add-ons' }]
 }

@@ -98,7 +98,7 @@ import type { UserActions } from '../user-actions/user-actions'
 import type { Laptop } from '../workstation/laptop'
 import { type ControlPlaneOptions, masterComponents } from './components'
 import { type Unit, unitFileList } from './installed-units'
-import { initControlPlane, installAddOns, joinControlPlane, lateIngressUnits } from './kubeadm'
+import { initControlPlane, installAddOns, joinControlPlane, lateAddOnUnits } from './kubeadm'
 import { kubeletUnit } from './kubelet-unit'
 import { listedKubeletOptions } from './listed-kubelet'
 import { supervisor } from './supervisor'
@@ -354,10 +354,7 @@ function nodeUnits(deps: MachineDeps, node: NodeSpec): Unit[] {
     const factory =
       node.master === 1 ? initControlPlane(node.name, spec) : joinControlPlane(node.name, spec)
     units.push({ name: 'kubeadm', factory, once: true })
-    units.push(
-      ...registerMetricsApiUnits(spec, node.master),
-      ...lateIngressUnits(spec, node.master),
-    )
+    units.push(...registerMetricsApiUnits(spec, node.master), ...lateAddOnUnits(spec, node.master))
   }
   return units
 }
@@ -407,7 +404,7 @@ function hostedUnits(sim: Simulation, deps: MachineDeps, master: number): Unit[]
     units.push(sshdUnit(deps))
   }
   if (master === 1) units.push({ name: 'kubeadm', factory: installAddOns(spec), once: true })
-  units.push(...registerMetricsApiUnits(spec, master), ...lateIngressUnits(spec, master))
+  units.push(...registerMetricsApiUnits(spec, master), ...lateAddOnUnits(spec, master))
   return units
 }
 

@@ -107,8 +107,8 @@ function provisionerWait(
   const pods = objects.provisionerPods?.(provisioner) ?? []
   const isLocal = pods.length > 0
   if (isLocal ? !pods.some(isReady) : objects.isDriverDown(provisioner)) {
-    const next = `The volume is created when ${isLocal ? 'the provisioner' : "the CSI driver's controller"} runs again.`
-    return blockedWait('Provisioner is down', `${waits}, which has no ready pod.`, next)
+    const next = `The volume is created when ${isLocal ? 'the provisioner' : "the CSI driver's controller"} is ready.`
+    return blockedWait('Provisioner not ready', `${waits}, which has no ready pod.`, next)
   }
   const error = objects.provisioningError(claim)
   // The binder's Event about a missing class outlasts the class's creation.

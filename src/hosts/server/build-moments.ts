@@ -84,7 +84,7 @@ export function recordBoots(
       boots[name] = { ...moment, inspections: {}, responses: {} }
     }
     const { spec, captions } = boots[demoBoot]!
-    const lab = start({ ...spec, lateIngress: true }, untilNodesReady(captions))
+    const lab = start({ ...spec, lateAddOns: true }, untilNodesReady(captions))
     const demo = await recordDemo(lab, transportOver(link))
     return { boots, demo: { ...demo, effects: await recordPowerButtons(demo, start) } }
   })

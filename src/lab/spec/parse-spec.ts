@@ -135,7 +135,7 @@ const checks: Checks & { readonly [field in Exclude<keyof ClusterSpec, 'nodes'>]
   firstNodeIp: optional(nodeIp),
   networkDevice: optional(oneOf('enp1s0')),
   directApi: optional(boolean),
-  lateIngress: optional(boolean),
+  lateAddOns: optional(boolean),
   localStorage: optional(fields({ className: label, provisioner: oneOf(...localProvisioners) })),
   etcdSnapshotCount: integerBetween(1, 1_000_000),
 }

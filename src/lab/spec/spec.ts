@@ -152,10 +152,11 @@ export interface ClusterSpec {
   /** The provisioner of a default class whose volumes are folders on one node. Undefined for none. */
   readonly localStorage?: LocalStorage
   /**
-   * Whether the controllers of `ingress` start only with the first Ingress or Gateway, or after half a
-   * minute. Undefined in every cluster but the demo's, whose boot a first visit waits for.
+   * Whether the pods of `ingress`, `storage` and `metrics` start only when an object needs one of them, or
+   * after half a minute.
+   * Undefined in every cluster but the demo's, whose boot a first visit waits for.
    */
-  readonly lateIngress?: boolean
+  readonly lateAddOns?: boolean
 }
 
 /** Whether `exam` is in effect. It isn't where a provider names the machines or hides the masters. */
@@ -261,7 +262,7 @@ export const newClusterDefaults = {
 } as const
 
 /** Returns the spec for a new cluster like an earlier one. */
-export function renewSpec({ lateIngress: _, ...spec }: ClusterSpec): ClusterSpec {
+export function renewSpec({ lateAddOns: _, ...spec }: ClusterSpec): ClusterSpec {
   return { ...spec, calls: true }
 }
 

@@ -135,7 +135,7 @@ export const hasMarks = (run: RecordedRun, marks: readonly Mark[]): boolean =>
 
 /** The id of the preset that gives this cluster. Undefined if there is none. */
 export function presetOf(spec: ClusterSpec): string | undefined {
-  const comparable = ({ calls, lateIngress, epochMs, exam, ...rest }: ClusterSpec) =>
+  const comparable = ({ calls, lateAddOns, epochMs, exam, ...rest }: ClusterSpec) =>
     omitUndefined({ ...rest, exam: exam === true })
   return presets.find((preset) =>
     jsonEqual(comparable(lessonSpecOf(preset, spec.seed, false)), comparable(spec)),

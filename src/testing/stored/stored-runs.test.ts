@@ -289,7 +289,7 @@ it("restores Killercoda's network device and pod addresses", async () => {
 })
 
 it("restores a run whose Ingress started the demo's late controllers", async () => {
-  const run = parse(fs.readFileSync(path.join(testdata, 'run-late-ingress.json'), 'utf8'))
+  const run = parse(fs.readFileSync(path.join(testdata, 'run-late-add-ons.json'), 'utf8'))
   const session = await restore(run)
   expect(await problemsOf(session)).toEqual([])
   expect(await new User(session).output('kubectl get ingress web')).toContain('192.168.0.80')

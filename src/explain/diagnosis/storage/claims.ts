@@ -122,7 +122,7 @@ export function claimVerdict(context: DiagnosisContext, claim: Claim): Verdict {
     if (!isRefused && !claim.spec.volumeName) return driverVerdict(context) ?? normal
   } else if (!wait.isBlocked) return normal
   const [provisioner] = objects.provisionerPods?.(storageClass?.provisioner ?? '') ?? []
-  if (provisioner && wait.brief === 'Provisioner is down')
+  if (provisioner && wait.brief === 'Provisioner not ready')
     return context.inheritFrom(provisioner) ?? normal
   return mismatchVerdict(context, claim, { wait, storageClass })
 }

@@ -44,7 +44,7 @@ const UNKILLABLE = [
   'network',
   'kubeadm',
   'register-metrics-api',
-  'start-ingress',
+  'start-add-ons',
   'session',
   'you',
   'outside',

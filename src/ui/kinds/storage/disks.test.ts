@@ -114,7 +114,7 @@ describe('a disk', () => {
     ['Provisioning', 'blue', undefined, [fast, storageClass(DRIVER)]],
     ['No provisioner', 'amber', undefined, [fast, storageClass('example.com/nfs')]],
     [
-      'Provisioner is down',
+      'Provisioner not ready',
       'amber',
       undefined,
       [fast, storageClass(DRIVER), driverPod('csi-disk-controller', 'worker-2', 'False')],

@@ -1,11 +1,15 @@
-// Decides what a cluster with `lateIngress` installs during its boot, and when it installs the rest.
+// Decides what a cluster with `lateAddOns` installs during its boot, and when it installs the rest.
 import type { ResourceRef } from '../../api/object'
 import {
+  CSIDRIVERS,
   GATEWAYCLASSES,
   GATEWAYS,
+  HORIZONTALPODAUTOSCALERS,
   INGRESSCLASSES,
   INGRESSES,
   NAMESPACES,
+  PERSISTENTVOLUMECLAIMS,
+  STORAGECLASSES,
 } from '../../api/resources'
 import type { ApiClient } from '../../client/api-client'
 import { Informer } from '../../client/informer'
@@ -14,18 +18,29 @@ import { Future, firstOf, type Task, wait } from '../../sim/task'
 import { seconds } from '../../sim/time'
 import type { Manifests } from './shared-manifests'
 
-/** The controllers start this long after a master's boot, even if nothing needs them. */
+/** The add-ons start this long after a master's boot, even if nothing needs them. */
 const startDelayMax = seconds(30)
 const pollInterval = seconds(1)
 
-/** The user's objects refer to these, and an Ingress gets its default class when it is created. */
-const earlyResources: readonly ResourceRef[] = [NAMESPACES, INGRESSCLASSES, GATEWAYCLASSES]
-const servedResources: readonly ResourceRef[] = [INGRESSES, GATEWAYS]
+/** The user's objects refer to these, and an Ingress or a claim gets its default class when it is created. */
+const earlyResources: readonly ResourceRef[] = [
+  NAMESPACES,
+  INGRESSCLASSES,
+  GATEWAYCLASSES,
+  CSIDRIVERS,
+  STORAGECLASSES,
+]
+const servedResources: readonly ResourceRef[] = [
+  INGRESSES,
+  GATEWAYS,
+  PERSISTENTVOLUMECLAIMS,
+  HORIZONTALPODAUTOSCALERS,
+]
 
 export const isInstalledEarly = ([ref]: Manifests[number]): boolean => earlyResources.includes(ref)
 
-/** Waits until an Ingress or a Gateway exists, or until the controllers are due anyway. */
-export function* awaitIngressNeed(env: ProcessEnv, client: ApiClient): Task<void> {
+/** Waits until an object needs one of the add-ons, or until they are due anyway. */
+export function* awaitAddOnNeed(env: ProcessEnv, client: ApiClient): Task<void> {
   const due = env.clock.sleep(startDelayMax, 'kubeadm.late')
   // An informer that starts before its CRD exists would back off for several seconds.
   do yield* wait(env.clock.sleep(pollInterval, 'kubeadm.retry'))
