@@ -6,6 +6,7 @@ import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { followNextInput } from '../../commands/story'
 import { DATA_IS_GONE, outdateUndo } from '../../commands/undo-history'
 import { supports } from '../../session/capabilities'
+import { loadScheduleOf } from '../../session/engine/load-schedule'
 import { usePage, useSession } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'
 import { type Session, timeOf } from '../../session/owners/session'
@@ -188,6 +189,8 @@ export function useRuns(
       setOutcome(input.tab, [])
     }
     await editorLinkOf(session).makeRoom.get()?.(input.objects.map(({ value }) => value))
+    // The removal of the demo can outlast the schedule's pause, so the pause starts again.
+    loadScheduleOf(page).noteInput()
     if (input.isFollowed) await followNextInput(session)
     await send('apply', { ...input, whyFinal, ...(recreate && { startedAt }) }, signal)
   }

@@ -5,7 +5,10 @@ import type { Page } from '../owners/page'
 import { pageStore } from '../owners/stores'
 import { loadScheduleOf } from './load-schedule'
 
-/** The longest wait. A large cluster or a long replay takes longer, but not for downloads. */
+/**
+ * The longest wait for a large cluster or a long replay. The short boot of a recorded moment has no
+ * limit, because a computer that needs longer for it would be slowed further by the other parts.
+ */
 const TIMEOUT_MS = 20_000
 
 const engineLoadedStore = pageStore(() => ({ isLoaded: false, areLayersWaiting: false }))
@@ -36,7 +39,7 @@ export function useIsEngineLoaded(): boolean {
     if (isLoaded) return schedule.noteEngineLoaded()
     let isCurrent = true
     const finish = () => isCurrent && markLoaded(page)
-    const timer = setTimeout(finish, TIMEOUT_MS)
+    const timer = loadingStatus ? undefined : setTimeout(finish, TIMEOUT_MS)
     // The next frame shows the effect of a click that has waited.
     const finishAfterFrame = () => void requestAnimationFrame(() => setTimeout(finish))
     engine.lab.whenReady().then(loadingStatus ? finishAfterFrame : finish, finish)
