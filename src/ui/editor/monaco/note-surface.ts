@@ -167,10 +167,12 @@ function layOutNotes(
     item.hidden = line === 0 || line > model.getLineCount()
     if (item.hidden) continue
     const top = topOf(line)
+    const isInView = top >= -font.lineHeight && top <= height
     // Notes out of view wait at the edges, where they need no new style as the text scrolls.
     item.style.transform = `translateY(${Math.min(height, Math.max(-font.lineHeight, top))}px)`
+    item.toggleAttribute('data-out-of-view', !isInView)
     let shown = line
-    while (top >= -font.lineHeight && top <= height && shown > 1 && topOf(shown - 1) === top)
+    while (isInView && shown > 1 && topOf(shown - 1) === top)
       shown -= 1
     if (rank(item) < 0) {
       const isFolded = shown === line && line !== cursorLine && topOf(line + 1) === top
@@ -180,7 +182,7 @@ function layOutNotes(
     }
     item.toggleAttribute('data-covered', taken.has(top))
     taken.add(top)
-    if (top < -font.lineHeight || top > height) continue
+    if (!isInView) continue
     let room = roomAfter(titles.get(top) ?? textWidthOf(shown))
     // A note that doesn't fit wraps onto the line below or above, if that has room and no note.
     const needed = (widthOf(item.firstChild?.textContent ?? '', 550) + ICON_EM) * font.fontSize
