@@ -1,7 +1,7 @@
 import tailwindcss from '@tailwindcss/vite'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
-import { defaultSpec, newClusterDefaults } from './src/lab/spec/spec.ts'
+import { defaultSpec, newClusterDefaults } from './src/engine/lab/spec/spec.ts'
 import { packages } from './src/tools/build/descriptions.ts'
 import { defineBuild } from './src/tools/build/engine-version.ts'
 import { licenses } from './src/tools/build/licenses.ts'

@@ -1,6 +1,6 @@
 // A monkey test: clicks, presses keys and scrolls at random, and expects no errors.
 import { expect, type Page, test } from '@playwright/test'
-import { type Random, randomStream } from '../../src/sim/random'
+import { type Random, randomStream } from '#engine/sim/random'
 import { Playground, web } from '../support/page'
 import { translatePage } from '../support/translator'
 

@@ -3,14 +3,14 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { WebSocket } from 'ws'
-import { StudentClient } from '../../src/class/student-client'
+import { StudentClient } from '#teaching/live-class/student-client'
 import { encodeLessonHash } from '../../src/ui/lessons/homework/lesson-link'
 import { axeViolations } from '../support/axe'
 import { ClassServer } from '../support/class-server'
 import { minimal, Playground, waitForSave } from '../support/page'
 
 const text = fs.readFileSync(
-  path.join(import.meta.dirname, '../../src/lessons/exam/testdata/sample.md'),
+  path.join(import.meta.dirname, '../../src/teaching/lessons/exam/testdata/sample.md'),
   'utf8',
 )
 const button = (page: Page, name: string | RegExp) =>

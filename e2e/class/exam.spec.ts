@@ -7,7 +7,7 @@ import { axeViolations } from '../support/axe'
 import { Playground } from '../support/page'
 import { translatePage } from '../support/translator'
 
-const exam = path.join(import.meta.dirname, '../../src/lessons/exam/testdata/sample.md')
+const exam = path.join(import.meta.dirname, '../../src/teaching/lessons/exam/testdata/sample.md')
 const kubarium = path.join(import.meta.dirname, '../../bin/kubarium.mjs')
 
 test('an exam survives a reload and translation, is scored by replay, and ends with its time', async ({

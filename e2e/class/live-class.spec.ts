@@ -1,7 +1,7 @@
 // A live class over plain HTTP, behind a proxy: the teacher, a student's laptop and a student's phone.
 import { gzipSync } from 'node:zlib'
 import { type Browser, test as base, expect, type Page } from '@playwright/test'
-import { randomStream } from '../../src/sim/random'
+import { randomStream } from '#engine/sim/random'
 import { axeViolations } from '../support/axe'
 import { ClassServer } from '../support/class-server'
 import { installEngineTap } from '../support/engine-tap'

@@ -106,7 +106,7 @@ test('a SCORM package reads the name, resumes, and reports status and score', as
 test('an exam has its review and result file after the platform withholds the package @nightly', async ({
   page,
 }) => {
-  const exam = fs.readFileSync(inRepository('src/lessons/exam/testdata/sample.md'), 'utf8')
+  const exam = fs.readFileSync(inRepository('src/teaching/lessons/exam/testdata/sample.md'), 'utf8')
   const { host, url } = await servePackage(exam)
   const sco = await launch(page, url, { core: { student_id: '1', student_name: 'Ada' } })
   const click = (name: string) => sco.getByRole('button', { name, exact: true }).click()

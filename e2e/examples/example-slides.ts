@@ -2,10 +2,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { test as base, expect, type Page } from '@playwright/test'
-import type { StageDirection } from '../../src/lab/lessons/stage-direction'
-import type { Step } from '../../src/lessons/format/lesson'
-import { parseLesson } from '../../src/lessons/format/parse-lesson'
-import { directionOf } from '../../src/lessons/play/direction'
+import type { StageDirection } from '#engine/lab/lessons/stage-direction'
+import type { Step } from '#teaching/lessons/format/lesson'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
+import { directionOf } from '#teaching/lessons/play/direction'
 import { root } from '../../src/tools/project-files.ts'
 import { withLinePictures } from '../../src/ui/commands/manifest/shown-lines'
 import { installEngineTap } from '../support/engine-tap'
@@ -17,7 +17,7 @@ export interface ExampleFile {
   readonly file: string
 }
 
-const topics = path.join(root, 'src/lessons/examples/topics')
+const topics = path.join(root, 'src/teaching/lessons/examples/topics')
 
 /** All examples that have steps, topic by topic. */
 export const exampleFiles: readonly ExampleFile[] = fs

@@ -1,10 +1,10 @@
 // Checks that the stage draws what a step's `focus` names: whole, in view and undimmed.
 import type { Page } from '@playwright/test'
-import type { CustomResourceDefinition } from '../../src/api/generated/apiextensions-v1'
-import { type KubeObject, keyOf, resourcePath } from '../../src/api/object'
-import type { ObjectsTarget, StageTarget } from '../../src/lab/lessons/stage-direction'
-import { matchesMachine, objectMatcher, resolveResource } from '../../src/lab/lessons/stage-targets'
-import type { LabState } from '../../src/lab/state'
+import type { CustomResourceDefinition } from '#engine/api/generated/apiextensions-v1'
+import { type KubeObject, keyOf, resourcePath } from '#engine/api/object'
+import type { ObjectsTarget, StageTarget } from '#engine/lab/lessons/stage-direction'
+import { matchesMachine, objectMatcher, resolveResource } from '#engine/lab/lessons/stage-targets'
+import type { LabState } from '#engine/lab/state'
 import { subjectOfPath } from '../../src/ui/session/objects/object-path'
 import { subjectId } from '../../src/ui/session/subject'
 

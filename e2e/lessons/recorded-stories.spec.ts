@@ -1,12 +1,12 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, test } from '@playwright/test'
-import type { ToEngine } from '../../src/hosts/engine/protocol'
-import type { Moment } from '../../src/lab/runs/moment'
-import type { RecordedStory } from '../../src/lessons/recorded-story'
+import type { Moment } from '#engine/lab/runs/moment'
+import type { ToEngine } from '#hosts/worker/protocol'
+import type { RecordedStory } from '#teaching/lessons/recorded-story'
 
 const assets = path.resolve(import.meta.dirname, '../../dist/assets')
-const storyFiles = path.resolve(import.meta.dirname, '../../src/lessons/courses/stories')
+const storyFiles = path.resolve(import.meta.dirname, '../../src/teaching/lessons/courses/stories')
 
 /** Runs in the page. Replays a moment's past in a new worker, and returns what it reaches as JSON. */
 function replay([script, json]: readonly [string, string]): Promise<string> {

@@ -5,7 +5,7 @@ import http from 'node:http'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
-import { pageFiles } from '../../src/hosts/server/page-files'
+import { pageFiles } from '#hosts/command/page-files'
 import { minimal, Playground, waitForSave } from '../support/page'
 
 const command = path.resolve(import.meta.dirname, '../../bin/kubarium.mjs')

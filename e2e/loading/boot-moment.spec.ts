@@ -1,7 +1,7 @@
 import { EventEmitter, once } from 'node:events'
 import path from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
-import type { Moment } from '../../src/lab/runs/moment'
+import type { Moment } from '#engine/lab/runs/moment'
 import { startStaticHost } from '../../src/testing/bench-page/static-host'
 import { holdRequests } from '../support/hold-requests'
 import { dropFiles } from '../support/homework'

@@ -3,7 +3,7 @@ import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { test as base, expect, type Page } from '@playwright/test'
-import { pageFiles } from '../../src/hosts/server/page-files'
+import { pageFiles } from '#hosts/command/page-files'
 import { runDiceController } from '../support/dice'
 import {
   choose,

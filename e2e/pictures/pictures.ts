@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { type Browser, expect, type Locator, type Page, test } from '@playwright/test'
 import { WebSocket } from 'ws'
-import { StudentClient } from '../../src/class/student-client'
+import { StudentClient } from '#teaching/live-class/student-client'
 import { summarizeExample } from '../../src/tools/plugins/example-files-plugin'
 import { encodeLessonHash } from '../../src/ui/lessons/homework/lesson-link'
 import { ClassServer } from '../support/class-server'
@@ -12,7 +12,7 @@ import { minimal, Playground } from '../support/page'
 import { recordGif } from './record-gif'
 
 const directory = path.join(import.meta.dirname, '../../docs/pictures')
-const topics = path.join(import.meta.dirname, '../../src/lessons/examples/topics')
+const topics = path.join(import.meta.dirname, '../../src/teaching/lessons/examples/topics')
 const readExample = (file: string) =>
   summarizeExample(fs.readFileSync(path.join(topics, file), 'utf8'))
 const cinema = readExample('apps/01-cinema.md')
@@ -310,7 +310,7 @@ test("a class's record, in light", async ({ browser, page: teacher }) => {
   const server = new ClassServer(test.info().outputPath())
   await server.start()
   const text = fs.readFileSync(
-    new URL('../../src/lessons/exam/testdata/sample.md', import.meta.url),
+    new URL('../../src/teaching/lessons/exam/testdata/sample.md', import.meta.url),
     'utf8',
   )
   const exam = await encodeLessonHash({ lesson: { text }, hidesSolutions: false })

@@ -4,10 +4,10 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
-import { pageFiles } from '../../src/hosts/server/page-files'
+import { pageFiles } from '#hosts/command/page-files'
 import { choose, Playground, small, waitForSave } from '../support/page'
 
-const scriptPath = '../../src/lessons/examples/controllers/website.js'
+const scriptPath = '../../src/teaching/lessons/examples/controllers/website.js'
 const script = fs.readFileSync(path.join(import.meta.dirname, scriptPath), 'utf8')
 
 const servedUrls: string[] = []

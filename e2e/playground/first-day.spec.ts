@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import { presets } from '../../src/lab/spec/presets'
+import { presets } from '#engine/lab/spec/presets'
 import { choose, minimal, Playground, waitForSave } from '../support/page'
 import { TypedShell } from '../support/typed-shell'
 

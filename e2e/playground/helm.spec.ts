@@ -5,7 +5,7 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { test as base, expect, type Page } from '@playwright/test'
-import { pageFiles } from '../../src/hosts/server/page-files'
+import { pageFiles } from '#hosts/command/page-files'
 import { choose, Playground, small, waitForSave } from '../support/page'
 import { TypedShell } from '../support/typed-shell'
 

@@ -1,5 +1,5 @@
 import { type BrowserContext, expect, type Page, test } from '@playwright/test'
-import { randomStream } from '../../src/sim/random'
+import { randomStream } from '#engine/sim/random'
 import { Playground, small } from '../support/page'
 import { firstRound, rounds } from '../support/rounds'
 import { installSecondClient, storedRuns } from '../support/second-client'

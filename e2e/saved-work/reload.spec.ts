@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test'
-import type { Pod } from '../../src/api/generated/core-v1'
+import type { Pod } from '#engine/api/generated/core-v1'
 import { choose, minimal, Playground, tallViewport, waitForSave } from '../support/page'
 
 test.use({ viewport: tallViewport })

@@ -1,5 +1,5 @@
 import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test'
-import { type Random, randomStream } from '../../src/sim/random'
+import { type Random, randomStream } from '#engine/sim/random'
 import { collectConsole, withTimeout } from '../support/diagnostics'
 import { minimal, Playground } from '../support/page'
 import { firstRound, rounds } from '../support/rounds'

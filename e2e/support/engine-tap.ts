@@ -1,9 +1,9 @@
 // Gives journeys access to the port between a page and its engine worker, so that the page itself
 // needs no test hooks.
 import type { BrowserContext } from '@playwright/test'
-import type { ApiRequest, ApiResponse } from '../../src/client/request'
-import type { ToEngine } from '../../src/hosts/engine/protocol'
-import type { LabCalls, LabMethod } from '../../src/lab/lab'
+import type { ApiRequest, ApiResponse } from '#engine/client/request'
+import type { LabCalls, LabMethod } from '#engine/lab/lab'
+import type { ToEngine } from '#hosts/worker/protocol'
 
 type Engine = Worker | MessagePort
 

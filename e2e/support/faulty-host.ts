@@ -3,7 +3,7 @@ import http from 'node:http'
 import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { expect, type Page } from '@playwright/test'
-import { pageFiles } from '../../src/hosts/server/page-files'
+import { pageFiles } from '#hosts/command/page-files'
 
 /**
  * Serves a directory, and loses files on request. Unlike `page.route`, it also reaches shared workers

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
-import type { LabCommand } from '../../src/lab/commands/commands'
-import { type ClusterSpec, defaultSpec, newClusterDefaults } from '../../src/lab/spec/spec'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import { type ClusterSpec, defaultSpec, newClusterDefaults } from '#engine/lab/spec/spec'
 import { web } from '../../src/testing/page/manifests'
 import { selectors } from '../../src/ui/testids'
 import { installEngineTap } from './engine-tap'

@@ -1,11 +1,10 @@
-// Lets unit tests import the deterministic directories from one bundle. It loads in 0.6 s, while
+// Lets unit tests import the engine from one bundle. It loads in 0.6 s, while
 // Vitest's module runner needs about 3 s in each worker, after compiling each module separately.
 // This file has both a Vite plugin and a `globalSetup` of Vitest.
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Plugin } from 'vitest/config'
 import type { TestProject, Vitest } from 'vitest/node'
-import { deterministicDirectories } from '../tools/checks/deterministic-directories.ts'
 import { replaceFile } from '../tools/replace-file.ts'
 import { bundle } from './bundle.ts'
 
@@ -14,12 +13,10 @@ const bundleFile = path.join(src, '../.cache/engine.cjs')
 
 /** Returns the paths of the bundled modules, written as Vite's module ids. */
 const listModules = (): readonly string[] =>
-  deterministicDirectories.flatMap((directory) =>
-    fs
-      .readdirSync(path.join(src, directory), { recursive: true, encoding: 'utf8' })
-      .filter((file) => /(?<!\.test|\.d)\.ts$/.test(file))
-      .map((file) => path.join(src, directory, file).replaceAll('\\', '/')),
-  )
+  fs
+    .readdirSync(path.join(src, 'engine'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => /(?<!\.test|\.d)\.ts$/.test(file))
+    .map((file) => path.join(src, 'engine', file).replaceAll('\\', '/'))
 
 /** False if Vitest selects tests by their imports, which the bundle would hide. */
 const usesBundle = ({ config }: Vitest): boolean =>

@@ -1,5 +1,5 @@
 // What an addition gets and returns. It reads objects and returns edits, and never sees text.
-import type { KubeObject } from '../../api/object'
+import type { KubeObject } from '#engine/api/object'
 
 export type FieldPath = readonly (string | number)[]
 

@@ -1,6 +1,6 @@
 // A plan as an addition writes it: its blanks and notes stand among its values, so it spells no path to them.
-import type { KubeObject } from '../../api/object'
-import { isPlainObject } from '../../std/plain-object'
+import type { KubeObject } from '#engine/api/object'
+import { isPlainObject } from '#engine/std/plain-object'
 import type { Blank, FieldEdit, FieldPath, Offer, Place, Plan } from './addition'
 
 /** A value that the user may change. All places that hold the same instance change together. */

@@ -1,5 +1,5 @@
 // The containers that additions write. The facts about their images are in `lab/calls/products.ts`.
-import { type ProductFacts, productNamed } from '../../lab/calls/products'
+import { type ProductFacts, productNamed } from '#engine/lab/calls/products'
 import { blank, noted, type Text } from './draft'
 
 /** Returns the name of the database that a web app needs, such as `MySQL`. */

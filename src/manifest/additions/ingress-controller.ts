@@ -1,6 +1,6 @@
 // Finds the class of a new Ingress, and the pods that serve an Ingress.
-import type { Ingress } from '../../api/generated/networking-v1'
-import { INGRESS_NAMESPACE } from '../../lab/spec/system-namespaces'
+import type { Ingress } from '#engine/api/generated/networking-v1'
+import { INGRESS_NAMESPACE } from '#engine/lab/spec/system-namespaces'
 import type { Peer } from './policies'
 import type { Survey } from './survey'
 import { workloadOf } from './workload'

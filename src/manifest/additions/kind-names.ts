@@ -1,4 +1,4 @@
-import { API_GROUPS } from '../../api/machinery/discovery'
+import { API_GROUPS } from '#engine/api/machinery/discovery'
 
 const resources = API_GROUPS.flatMap(({ versions }) => versions[0]?.resources ?? [])
 

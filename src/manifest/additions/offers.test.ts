@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../api/object'
-import { childAt, withField } from '../../std/plain-object'
+import type { KubeObject } from '#engine/api/object'
+import { childAt, withField } from '#engine/std/plain-object'
 import { appAfter, empty, offerOf } from '../../testing/additions/steps'
 import { applyPlan } from '../trial/edit-plan'
 import type { App, Place, Plan } from './addition'

@@ -1,9 +1,9 @@
 // Asks the engine's evaluation of NetworkPolicies about a call between the app's workloads.
-import type { Pod, Service, ServicePort } from '../../api/generated/core-v1'
-import type { NetworkPolicy, NetworkPolicyPeer } from '../../api/generated/networking-v1'
-import { type Direction, evaluatePolicies, policyOf } from '../../api/machinery/network-policies'
-import { targetPortOf } from '../../api/machinery/target-port'
-import { keyOf } from '../../api/object'
+import type { Pod, Service, ServicePort } from '#engine/api/generated/core-v1'
+import type { NetworkPolicy, NetworkPolicyPeer } from '#engine/api/generated/networking-v1'
+import { type Direction, evaluatePolicies, policyOf } from '#engine/api/networking/network-policies'
+import { targetPortOf } from '#engine/api/networking/target-port'
+import { keyOf } from '#engine/api/object'
 import type { Survey } from './survey'
 import type { Workload } from './workload'
 

@@ -3,7 +3,7 @@ import {
   fieldTree,
   findFields,
   unsimulatedPodFields,
-} from '../../api/kinds/pod/unsimulated-fields'
+} from '#engine/api/kinds/pod/unsimulated-fields'
 import { CURLY_QUOTES } from '../parse/curly-quotes'
 import type { Manifest, TextRange } from '../parse/parse-manifest'
 import { notSimulated } from './not-simulated'

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { podFieldSupport, type UnsimulatedFields } from '../../api/kinds/pod/field-support'
-import { optionNames } from '../../api/machinery/not-simulated'
+import { podFieldSupport, type UnsimulatedFields } from '#engine/api/kinds/pod/field-support'
+import { optionNames } from '#engine/api/machinery/not-simulated'
 import { resolveNode, type SchemaData, type SchemaNode } from '../parse/kubernetes-schema'
 import { parseManifest } from '../parse/parse-manifest'
 import { findNotes } from './find-notes'
@@ -10,21 +10,21 @@ import { notSimulated } from './not-simulated'
 
 const src = path.resolve(import.meta.dirname, '../..')
 const schema = JSON.parse(
-  readFileSync(path.join(src, 'api/data/schema.json'), 'utf8'),
+  readFileSync(path.join(src, 'engine/api/data/schema.json'), 'utf8'),
 ) as SchemaData
 
 const commentLines = /^ *(\/\/|\/\*\*|\* ).*$/gm
 
 /** The components that act on fields. The API server and most of `api` only store and validate them. */
 const engineFiles = [
-  'node',
-  'userland/images',
-  'control-plane/scheduler',
-  'control-plane/controllers',
-  'cluster',
-  'add-ons/ingress',
-  'add-ons/cloud',
-  'add-ons/csi',
+  'engine/node',
+  'engine/userland/images',
+  'engine/control-plane/scheduler',
+  'engine/control-plane/controllers',
+  'engine/cluster',
+  'engine/add-ons/ingress',
+  'engine/add-ons/cloud',
+  'engine/add-ons/csi',
 ].flatMap((directory) =>
   readdirSync(path.join(src, directory), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts') && !/test|testing|-flags/.test(file))
@@ -32,7 +32,7 @@ const engineFiles = [
 )
 
 /** Their source without comments, and the rules of policies that the nodes share with the page. */
-const engine = [...engineFiles, 'api/machinery/network-policies.ts'].map((file) => ({
+const engine = [...engineFiles, 'engine/api/networking/network-policies.ts'].map((file) => ({
   file,
   text: readFileSync(path.join(src, file), 'utf8').replace(commentLines, ''),
 }))
@@ -44,7 +44,7 @@ const engine = [...engineFiles, 'api/machinery/network-policies.ts'].map((file) 
 const otherUses: { readonly [field: string]: RegExp } = {
   // The runtime checks that a profile exists, and the kubelet that a pull secret does.
   localhostProfile: /security-context/,
-  imagePullSecrets: /^node\/kubelet\//,
+  imagePullSecrets: /^engine\/node\/kubelet\//,
   kind: /./,
   driver: /./,
   capacity: /./,

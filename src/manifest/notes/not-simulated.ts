@@ -3,7 +3,7 @@ import {
   pullSecrets,
   type UnsimulatedFields,
   unsimulatedVolumes,
-} from '../../api/kinds/pod/field-support'
+} from '#engine/api/kinds/pod/field-support'
 
 const field = (path: string, sentence: string): UnsimulatedFields => ({ paths: [path], sentence })
 

@@ -1,4 +1,4 @@
-import type { Status } from '../../api/generated/meta-v1'
+import type { Status } from '#engine/api/generated/meta-v1'
 import { findInvalidBase64, findInvalidQuantity, findValue } from './find-value'
 
 export type FieldPath = readonly (string | number)[]

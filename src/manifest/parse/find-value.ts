@@ -1,5 +1,5 @@
-import { parseQuantity } from '../../api/machinery/quantity'
-import { invalidBase64Offset } from '../../std/base64'
+import { parseQuantity } from '#engine/api/machinery/quantity'
+import { invalidBase64Offset } from '#engine/std/base64'
 import type { FieldPath } from './field-path'
 
 /** The value to search for: its JSON type and, if the error message has it, its text. */

@@ -8,7 +8,7 @@ import {
   type Scalar,
   visit,
 } from 'yaml'
-import { ODD_SPACE, oddSpaceAdvice } from '../../std/odd-spaces'
+import { ODD_SPACE, oddSpaceAdvice } from '#engine/std/odd-spaces'
 import { HELM_TEMPLATE } from './syntax-error'
 
 interface KeyError {

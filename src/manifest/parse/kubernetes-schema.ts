@@ -26,7 +26,7 @@ export interface SchemaData {
 
 /** Loads the Kubernetes OpenAPI schema lazily, as a separate chunk. */
 export async function loadSchema(): Promise<SchemaData> {
-  const module: unknown = await import('../../api/data/schema.json')
+  const module: unknown = await import('../../engine/api/data/schema.json')
   return (module as { default: SchemaData }).default
 }
 

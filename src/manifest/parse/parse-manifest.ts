@@ -9,8 +9,8 @@ import {
   type Node,
   visit,
 } from 'yaml'
-import { type StreamDocument, streamDocuments } from '../../api/machinery/documents'
-import { isPlainObject } from '../../std/plain-object'
+import { type StreamDocument, streamDocuments } from '#engine/api/machinery/documents'
+import { isPlainObject } from '#engine/std/plain-object'
 import { looksTooDeep } from './depth'
 import { findKeyError, findRepeatedKeys } from './key-error'
 import {

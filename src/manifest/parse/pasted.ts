@@ -1,4 +1,4 @@
-import { INVISIBLE, WIDE_SPACE } from '../../std/odd-spaces'
+import { INVISIBLE, WIDE_SPACE } from '#engine/std/odd-spaces'
 import { disorderOf, expandTabs, outlineOf, TAB_WIDTHS } from './outline'
 import {
   extractFencedBlocks,

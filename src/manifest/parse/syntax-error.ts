@@ -1,7 +1,7 @@
 import type { YAMLParseError } from 'yaml'
-import type { StreamDocument } from '../../api/machinery/documents'
-import { listItems } from '../../api/machinery/list-items'
-import { findOddSpaces, oddSpaceAdvice } from '../../std/odd-spaces'
+import type { StreamDocument } from '#engine/api/machinery/documents'
+import { listItems } from '#engine/api/machinery/list-items'
+import { findOddSpaces, oddSpaceAdvice } from '#engine/std/odd-spaces'
 
 /** A YAML syntax error, with a message for the user and its offsets in the text. */
 export interface YamlSyntaxError {

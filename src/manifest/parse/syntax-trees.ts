@@ -1,9 +1,9 @@
 // Builds the `yaml` package's syntax trees, which give positions and serve to edit text. They don't
 // decide what is valid, or what a manifest means.
 import { type Document, LineCounter, parseAllDocuments, visit } from 'yaml'
-import { YamlError } from '../../std/go-yaml/cursor'
-import { Scanner } from '../../std/go-yaml/scanner'
-import { kubernetesScalars } from '../../std/yaml-scalars'
+import { YamlError } from '#engine/std/go-yaml/cursor'
+import { Scanner } from '#engine/std/go-yaml/scanner'
+import { kubernetesScalars } from '#engine/std/yaml-scalars'
 
 /** Parses by the YAML specification, which is stricter than kubectl. Each tree has its `errors`. */
 export function strictTrees(text: string): readonly Document.Parsed[] {

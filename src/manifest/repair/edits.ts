@@ -1,5 +1,5 @@
 // The small edits that a repair tries, around the line on which a fault shows.
-import { findOddSpaces, INVISIBLE, ODD_SPACE } from '../../std/odd-spaces'
+import { findOddSpaces, INVISIBLE, ODD_SPACE } from '#engine/std/odd-spaces'
 import {
   expandTabs,
   isInside,

@@ -1,5 +1,5 @@
 // Tries small edits on a document, and keeps those after which it is valid.
-import { groupBy } from '../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
 import type { SchemaData } from '../parse/kubernetes-schema'
 import { DISORDER, disorderOf, isItem, type OutlineLine, outlineOf } from '../parse/outline'
 import { type Edit, editsAround } from './edits'

@@ -1,9 +1,9 @@
 // Checks the text of a document against YAML and against Kubernetes' schema.
 import { isAlias, isMap, isNode, isScalar, isSeq, type Scalar, type YAMLMap } from 'yaml'
-import { streamDocuments } from '../../api/machinery/documents'
-import { parseQuantity } from '../../api/machinery/quantity'
-import { closestWord } from '../../std/closest-word'
-import { fieldOf } from '../../std/plain-object'
+import { streamDocuments } from '#engine/api/machinery/documents'
+import { parseQuantity } from '#engine/api/machinery/quantity'
+import { closestWord } from '#engine/std/closest-word'
+import { fieldOf } from '#engine/std/plain-object'
 import type { FieldPath } from '../parse/field-path'
 import {
   definitionOf,

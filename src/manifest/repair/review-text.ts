@@ -1,5 +1,5 @@
 // Finds the slips of a manifest with their repairs, and the values that have a nearer one.
-import { streamDocuments } from '../../api/machinery/documents'
+import { streamDocuments } from '#engine/api/machinery/documents'
 import { looksTooDeep } from '../parse/depth'
 import type { SchemaData } from '../parse/kubernetes-schema'
 import { defaultLimits } from '../parse/parse-manifest'

@@ -1,10 +1,11 @@
 // Suggests the nearest value for one that can't be meant, also in a valid document.
-import { lacksOctalZero } from '../../api/machinery/file-mode'
-import { parseQuantity } from '../../api/machinery/quantity'
-import { encodeBase64 } from '../../std/base64'
-import { bytesOf } from '../../std/bytes'
-import { closestWord } from '../../std/closest-word'
-import { isUnencodedText, repairBase64 } from '../../std/unencoded-text'
+
+import { parseQuantity } from '#engine/api/machinery/quantity'
+import { lacksOctalZero } from '#engine/api/workloads/file-mode'
+import { encodeBase64 } from '#engine/std/base64'
+import { bytesOf } from '#engine/std/bytes'
+import { closestWord } from '#engine/std/closest-word'
+import { isUnencodedText, repairBase64 } from '#engine/std/unencoded-text'
 import { straightenQuotes } from '../parse/pasted'
 import type { LineEdit } from '../protocol'
 import { STRAIGHT_QUOTES, type Wording } from './describe-repair'

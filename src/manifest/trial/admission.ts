@@ -1,33 +1,33 @@
 // Runs an object, and the pods and claims that its controller would create, through the API server's
 // own decoding, defaults, validation, LimitRanger and Pod Security admission.
-import type { DaemonSet, StatefulSet } from '../../api/generated/apps-v1'
-import type { CronJob, Job } from '../../api/generated/batch-v1'
+import type { DaemonSet, StatefulSet } from '#engine/api/generated/apps-v1'
+import type { CronJob, Job } from '#engine/api/generated/batch-v1'
 import type {
   LimitRange,
   Node,
   PersistentVolumeClaim,
   Pod,
   Service,
-} from '../../api/generated/core-v1'
+} from '#engine/api/generated/core-v1'
 import {
   claimLimitViolations,
   podLimitViolations,
   withLimitDefaults,
-} from '../../api/kinds/admission/plugins/limit-ranger'
+} from '#engine/api/kinds/admission/plugins/limit-ranger'
 import {
   formatLevel,
   formatViolations,
   securityPolicyOf,
   securityViolations,
-} from '../../api/kinds/admission/plugins/pod-security/policy'
-import { decodeAs, strategyOfResource } from '../../api/kinds/custom-kind'
-import { podStrategy } from '../../api/kinds/pod/strategy'
-import { syncClusterIPs } from '../../api/kinds/service/strategy'
-import { daemonSpec, placement } from '../../api/machinery/daemon-placement'
-import { fieldErrorText } from '../../api/machinery/field'
-import type { KubeObject, ResourceRef } from '../../api/object'
-import * as resources from '../../api/resources'
-import { typeOf } from '../../explain/references/object-type'
+} from '#engine/api/kinds/admission/plugins/pod-security/policy'
+import { decodeAs, strategyOfResource } from '#engine/api/kinds/custom-kind'
+import { podStrategy } from '#engine/api/kinds/pod/strategy'
+import { syncClusterIPs } from '#engine/api/kinds/service/strategy'
+import { fieldErrorText } from '#engine/api/machinery/field'
+import type { KubeObject, ResourceRef } from '#engine/api/object'
+import * as resources from '#engine/api/resources'
+import { daemonSpec, placement } from '#engine/api/workloads/daemon-placement'
+import { typeOf } from '#engine/explain/references/object-type'
 import type { Survey } from '../additions/survey'
 import { withClaimTemplates, workloadOf } from '../additions/workload'
 

@@ -1,9 +1,9 @@
 // Finds the calls that a plan adds or cuts off and that a NetworkPolicy would block. Each gets a new
 // rule if the file has a policy for just those pods, and a warning otherwise.
-import type { Service } from '../../api/generated/core-v1'
-import type { Ingress, NetworkPolicy } from '../../api/generated/networking-v1'
-import type { Direction } from '../../api/machinery/network-policies'
-import { keyOf } from '../../api/object'
+import type { Service } from '#engine/api/generated/core-v1'
+import type { Ingress, NetworkPolicy } from '#engine/api/generated/networking-v1'
+import type { Direction } from '#engine/api/networking/network-policies'
+import { keyOf } from '#engine/api/object'
 import type { App, Plan } from '../additions/addition'
 import { append } from '../additions/draft'
 import { ingressControllerOf } from '../additions/ingress-controller'

@@ -1,7 +1,7 @@
 // Applies a plan to the app's objects, and changes values in a plan.
-import type { KubeObject } from '../../api/object'
-import { jsonEqual } from '../../std/json-equal'
-import { withField } from '../../std/plain-object'
+import type { KubeObject } from '#engine/api/object'
+import { jsonEqual } from '#engine/std/json-equal'
+import { withField } from '#engine/std/plain-object'
 import type { App, FieldEdit, FieldPath, Place, Plan } from '../additions/addition'
 
 /** A value that a trial sets in a plan, with the note that says why. */

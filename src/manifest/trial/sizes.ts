@@ -1,18 +1,18 @@
 // Proposes other sizes for what a plan writes: requests and limits, disks, and replicas. It judges
 // nothing. `try-plan.ts` takes the first proposal that the API server's code accepts.
-import type { Container, LimitRange, Pod } from '../../api/generated/core-v1'
-import { withLimitDefaults } from '../../api/kinds/admission/plugins/limit-ranger'
+import type { Container, LimitRange, Pod } from '#engine/api/generated/core-v1'
+import { withLimitDefaults } from '#engine/api/kinds/admission/plugins/limit-ranger'
 import {
   formatQuantity,
   mustQuantity,
   parseQuantity,
   quantityMilliValue,
   quantityOf,
-} from '../../api/machinery/quantity'
-import type { KubeObject } from '../../api/object'
-import { containersAt } from '../../explain/references/pod-template'
-import { jsonEqual } from '../../std/json-equal'
-import { childAt } from '../../std/plain-object'
+} from '#engine/api/machinery/quantity'
+import type { KubeObject } from '#engine/api/object'
+import { containersAt } from '#engine/explain/references/pod-template'
+import { jsonEqual } from '#engine/std/json-equal'
+import { childAt } from '#engine/std/plain-object'
 import type { FieldPath } from '../additions/addition'
 import { usualResources } from '../additions/workload/resources'
 import type { Adjustment } from './edit-plan'

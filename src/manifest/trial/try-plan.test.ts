@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../api/object'
-import { containersAt } from '../../explain/references/pod-template'
-import { withField } from '../../std/plain-object'
+import type { KubeObject } from '#engine/api/object'
+import { containersAt } from '#engine/explain/references/pod-template'
+import { withField } from '#engine/std/plain-object'
 import { appAfter, empty, offerOf, triedPlan } from '../../testing/additions/steps'
 import type { App } from '../additions/addition'
 

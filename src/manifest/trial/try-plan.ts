@@ -1,5 +1,5 @@
 // Tries an addition with the engine's own rules before it is written.
-import type { KubeObject } from '../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import type { App, Plan } from '../additions/addition'
 import { Survey } from '../additions/survey'
 import type { TriedPlan } from '../protocol'

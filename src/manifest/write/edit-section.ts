@@ -1,7 +1,7 @@
 // Makes one edit of a field in the text of its document.
 import { isMap, isSeq } from 'yaml'
-import { jsonEqual } from '../../std/json-equal'
-import { childAt, isPlainObject, omitUndefined } from '../../std/plain-object'
+import { jsonEqual } from '#engine/std/json-equal'
+import { childAt, isPlainObject, omitUndefined } from '#engine/std/plain-object'
 import type { FieldEdit } from '../additions/addition'
 import { entriesAlong, nodeOf } from './entries'
 import { nested, spliceField } from './field-splice'

@@ -1,5 +1,5 @@
 // Writes new values as a person would, in the style of a file.
-import { isPlainObject, omitUndefined } from '../../std/plain-object'
+import { isPlainObject, omitUndefined } from '#engine/std/plain-object'
 import type { FileStyle } from './file-style'
 
 /** What YAML 1.1 or kubectl reads as a boolean, a null, a number, a time or a merge key. */

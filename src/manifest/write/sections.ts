@@ -1,6 +1,6 @@
 // Cuts a file into one section for each document, so that an edit parses only its own again.
 import { type Document, isScalar } from 'yaml'
-import { jsonEqual } from '../../std/json-equal'
+import { jsonEqual } from '#engine/std/json-equal'
 import { parseManifest } from '../parse/parse-manifest'
 import { lineCounterOf, yamlDocuments } from '../parse/syntax-trees'
 import { endOf, lineStart, nextLine, type Splice, startOfRun } from './splice'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import type { FieldPath } from '../additions/addition'
 import { parseManifest } from '../parse/parse-manifest'
 import type { WriteRequest, Written } from '../protocol'

@@ -1,8 +1,8 @@
 // Judges what Add wrote by asking the cluster. No function of Add is used here.
 import { ok } from 'node:assert/strict'
-import type { Pod } from '../../api/generated/core-v1'
-import { selectorMatches } from '../../api/machinery/selectors'
-import { type KubeObject, keyOf, resourcePath } from '../../api/object'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { selectorMatches } from '#engine/api/machinery/selectors'
+import { type KubeObject, keyOf, resourcePath } from '#engine/api/object'
 import {
   DAEMONSETS,
   INGRESSES,
@@ -11,7 +11,7 @@ import {
   REPLICASETS,
   SERVICES,
   STATEFULSETS,
-} from '../../api/resources'
+} from '#engine/api/resources'
 import { objectsOf } from '../scenario/manifest'
 import { refOf, type Scenario } from '../scenario/scenario'
 

@@ -1,6 +1,6 @@
 // Random LimitRanges, ResourceQuotas and NetworkPolicies, for the namespace in which Add works.
-import type { KubeObject } from '../../api/object'
-import type { Random } from '../../sim/random'
+import type { KubeObject } from '#engine/api/object'
+import type { Random } from '#engine/sim/random'
 import { pick } from '../swarm/faults'
 
 type Choices = { readonly [field: string]: readonly unknown[] }

@@ -1,8 +1,8 @@
 // Builds an app from named additions, for tests that need no text and no cluster.
-import type { App, Offer, Plan } from '../../manifest/additions/addition'
-import { offersFor } from '../../manifest/additions/offers'
-import { applyPlan } from '../../manifest/trial/edit-plan'
-import { tryPlan } from '../../manifest/trial/try-plan'
+import type { App, Offer, Plan } from '#manifest/additions/addition'
+import { offersFor } from '#manifest/additions/offers'
+import { applyPlan } from '#manifest/trial/edit-plan'
+import { tryPlan } from '#manifest/trial/try-plan'
 
 export const empty: App = {
   file: [],

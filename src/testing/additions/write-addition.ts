@@ -1,11 +1,11 @@
 // Writes an addition as the editor does, and checks what happens to the text.
 import { deepStrictEqual, equal, fail, ok } from 'node:assert/strict'
-import type { Plan } from '../../manifest/additions/addition'
-import { parseManifest } from '../../manifest/parse/parse-manifest'
-import type { FieldRef, Written } from '../../manifest/protocol'
-import { writePlan } from '../../manifest/write/write-plan'
-import { undoEdit } from '../../std/merge-edits'
-import { childAt, withField } from '../../std/plain-object'
+import { undoEdit } from '#engine/std/merge-edits'
+import { childAt, withField } from '#engine/std/plain-object'
+import type { Plan } from '#manifest/additions/addition'
+import { parseManifest } from '#manifest/parse/parse-manifest'
+import type { FieldRef, Written } from '#manifest/protocol'
+import { writePlan } from '#manifest/write/write-plan'
 import { readDrafts } from '../../ui/editor/drafts/read-drafts'
 import type { Draft } from '../../ui/session/work/editor-link'
 

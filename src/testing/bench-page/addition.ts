@@ -1,7 +1,7 @@
 // The waits for the menu Add, and from choosing an addition until its lines are drawn.
 import type { Browser, Page } from '@playwright/test'
 import { stringify } from 'yaml'
-import { withField } from '../../std/plain-object'
+import { withField } from '#engine/std/plain-object'
 import type { Measurement } from '../bench/measurement'
 import { deployment, openPage } from './open-page'
 

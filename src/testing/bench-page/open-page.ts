@@ -1,10 +1,10 @@
 // Opens the built page with hooks that let a benchmark send API requests and lab commands to its
 // engine.
 import type { Browser, Page } from '@playwright/test'
-import type { Pod } from '../../api/generated/core-v1'
-import type { ApiRequest, ApiResponse } from '../../client/request'
-import type { CommandResult, LabCommand } from '../../lab/commands/commands'
-import type { ClusterSpec } from '../../lab/spec/spec'
+import type { Pod } from '#engine/api/generated/core-v1'
+import type { ApiRequest, ApiResponse } from '#engine/client/request'
+import type { CommandResult, LabCommand } from '#engine/lab/commands/commands'
+import type { ClusterSpec } from '#engine/lab/spec/spec'
 
 const FIRST_POD_SECONDS_MAX = 120
 

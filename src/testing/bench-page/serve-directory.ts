@@ -1,5 +1,5 @@
 import { createServer } from 'node:http'
-import { pageFiles } from '../../hosts/server/page-files'
+import { pageFiles } from '#hosts/command/page-files'
 
 /** Serves a built page on a free loopback port. */
 export function serveDirectory(

@@ -1,7 +1,7 @@
-import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
-import type { ApiRequest } from '../../client/request'
-import { defaultSpec } from '../../lab/spec/spec'
-import { minutes, seconds } from '../../sim/time'
+import { serviceNameLabel } from '#engine/api/networking/endpoint-slice'
+import type { ApiRequest } from '#engine/client/request'
+import { defaultSpec } from '#engine/lab/spec/spec'
+import { minutes, seconds } from '#engine/sim/time'
 import { createCluster } from '../fixtures/create-cluster'
 import { type Measurement, sized } from './measurement'
 

@@ -1,6 +1,6 @@
-import type { EtcdClient } from '../../control-plane/etcd/client'
-import type { Task } from '../../sim/task'
-import { millis, seconds } from '../../sim/time'
+import type { EtcdClient } from '#engine/control-plane/etcd/client'
+import type { Task } from '#engine/sim/task'
+import { millis, seconds } from '#engine/sim/time'
 import { EtcdCluster } from '../etcd/cluster'
 import type { Measurement } from './measurement'
 

@@ -1,9 +1,9 @@
 // Counts the engine's work. Unlike times, counts are exact, so added work shows up in a diff.
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { PODS } from '../../api/resources'
-import { RequestMetrics } from '../../control-plane/apiserver/metrics/request-metrics'
-import { minutes, seconds } from '../../sim/time'
-import { traceEntriesMax } from '../../sim/trace'
+import { PODS } from '#engine/api/resources'
+import { RequestMetrics } from '#engine/control-plane/apiserver/metrics/request-metrics'
+import { minutes, seconds } from '#engine/sim/time'
+import { traceEntriesMax } from '#engine/sim/trace'
 import { type Scenario, scenario } from '../scenario/scenario'
 
 const pod = `

@@ -3,7 +3,7 @@
 // then replays the extended runs. All trace hashes must match.
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import type { RecordedRun } from '../../lab/runs/run'
+import type { RecordedRun } from '#engine/lab/runs/run'
 import { record, replay } from '../journals/journal'
 import { type BrowserKind, browsers, findExecutable, howToInstall } from './browsers'
 import { openRelay } from './relay'

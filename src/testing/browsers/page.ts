@@ -1,7 +1,8 @@
 // The script that `npm run browsers` loads in each browser. It fetches tasks from the relay, runs
 // them on the page's built engine, and posts the results.
-import { type EngineClient, startEngine } from '../../hosts/engine/client'
-import { randomStream } from '../../sim/random'
+
+import { randomStream } from '#engine/sim/random'
+import { type EngineClient, startEngine } from '#hosts/worker/client'
 import { openLabStore } from '../../ui/session/engine/lab-store'
 import { openClusterStore } from '../../ui/session/objects/cluster-store'
 import { sendRandomInputs } from '../journals/send-inputs'

@@ -21,7 +21,7 @@ const html =
 
 /** Bundles `page.ts`, so that it starts the built worker at `workerUrl`. */
 async function bundlePage(workerUrl: string): Promise<string> {
-  const worker = path.join(import.meta.dirname, '../../hosts/engine/engine.worker?worker&url')
+  const worker = path.join(import.meta.dirname, '../../hosts/worker/engine.worker?worker&url')
   const { code } = await bundle({
     input: path.join(import.meta.dirname, 'page.ts'),
     platform: 'browser',

@@ -1,4 +1,4 @@
-import type { RecordedRun } from '../../lab/runs/run'
+import type { RecordedRun } from '#engine/lab/runs/run'
 
 /** A task for a browser: replay a run, then extend it with random actions. */
 export interface ReplayTask {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { seconds } from '../../sim/time'
+import { seconds } from '#engine/sim/time'
 import { DemoRunner } from './demo-runner'
 
 const pod = (name: string, annotation: string, cpu: string) => `

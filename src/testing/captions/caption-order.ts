@@ -1,5 +1,5 @@
-import type { Caption } from '../../lab/explanations/caption'
-import type { CauseRecord, StepId } from '../../sim/causes'
+import type { Caption } from '#engine/lab/explanations/caption'
+import type { CauseRecord, StepId } from '#engine/sim/causes'
 
 /** Returns a step and all of its recorded causes, direct or not. */
 function ancestorsOf(record: CauseRecord, id: StepId): ReadonlySet<StepId> {

@@ -1,6 +1,6 @@
 // Demos in which a caption is easily given a false cause, or placed before its cause.
-import { DEPLOYMENTS } from '../../api/resources'
-import { minutes, seconds } from '../../sim/time'
+import { DEPLOYMENTS } from '#engine/api/resources'
+import { minutes, seconds } from '#engine/sim/time'
 import { webDeployment } from '../scenario/manifest'
 import { type Demo, imagePatch, workload } from './demo'
 import type { DemoRunner } from './demo-runner'

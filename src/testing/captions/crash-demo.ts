@@ -1,5 +1,5 @@
 // A demo in which known images exit for the reasons of `crash-reasons.ts`.
-import { seconds } from '../../sim/time'
+import { seconds } from '#engine/sim/time'
 import { type Demo, workload } from './demo'
 
 const env = (...names: readonly string[]) =>

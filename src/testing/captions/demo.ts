@@ -1,4 +1,4 @@
-import type { ClusterSpec } from '../../lab/spec/spec'
+import type { ClusterSpec } from '#engine/lab/spec/spec'
 import type { DemoRunner } from './demo-runner'
 
 /** A script of commands and API requests at fixed virtual times. It runs without the page. */

@@ -1,7 +1,7 @@
 // What the captions and countdowns say about a worker that loses its power.
 import { expect, it } from 'vitest'
-import { PODS } from '../../api/resources'
-import { millis, minutes, seconds } from '../../sim/time'
+import { PODS } from '#engine/api/resources'
+import { millis, minutes, seconds } from '#engine/sim/time'
 import { webDeployment } from '../scenario/manifest'
 import { workload } from './demo'
 import { DemoRunner } from './demo-runner'

@@ -1,5 +1,5 @@
-import { DEPLOYMENTS, NODES, PODS } from '../../api/resources'
-import { minutes, seconds } from '../../sim/time'
+import { DEPLOYMENTS, NODES, PODS } from '#engine/api/resources'
+import { minutes, seconds } from '#engine/sim/time'
 import { webDeployment } from '../scenario/manifest'
 import { nodeOf, podsOf } from '../scenario/queries'
 import { workstationAt } from '../workstation/workstation'

@@ -1,7 +1,7 @@
 // The diagnosis, the waits and the captions after the lines that the page's Stop and Start type.
 import { expect, it } from 'vitest'
-import { alarmTexts } from '../../lab/diagnosis/alarms'
-import { seconds } from '../../sim/time'
+import { alarmTexts } from '#engine/lab/diagnosis/alarms'
+import { seconds } from '#engine/sim/time'
 import { webDeployment } from '../scenario/manifest'
 import { podsOf } from '../scenario/queries'
 import { DemoRunner } from './demo-runner'

@@ -1,9 +1,9 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { describe, expect, it } from 'vitest'
-import { writeOf } from '../../client/causes'
-import { CauseRecord, type CauseStep, stepsMax } from '../../sim/causes'
-import { seconds } from '../../sim/time'
+import { writeOf } from '#engine/client/causes'
+import { CauseRecord, type CauseStep, stepsMax } from '#engine/sim/causes'
+import { seconds } from '#engine/sim/time'
 import { type Scenario, scenario } from '../scenario/scenario'
 
 function type(c: Scenario, line: string): void {

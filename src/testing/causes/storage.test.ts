@@ -1,9 +1,9 @@
 // The captions and the answers to Why for one disk, from its claim to its deletion.
 import { expect, it } from 'vitest'
-import type { Pod } from '../../api/generated/core-v1'
-import { createNarration } from '../../cluster/create-narration'
-import { isNews, textAt } from '../../lab/explanations/caption'
-import { minutes, seconds } from '../../sim/time'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { createNarration } from '#engine/cluster/create-narration'
+import { isNews, textAt } from '#engine/lab/explanations/caption'
+import { minutes, seconds } from '#engine/sim/time'
 import { normalizeCaptions } from '../captions/normalize-captions'
 import { StoryRunner } from '../stories/story-runner'
 

@@ -1,8 +1,8 @@
-import { masterNames } from '../../cluster/addresses'
-import type { Cluster } from '../../cluster/cluster'
-import type { Refusal } from '../../control-plane/apiserver/request-server'
-import type { ApiServerInspection } from '../../control-plane/apiserver/server'
-import type { ClusterSpec } from '../../lab/spec/spec'
+import { masterNames } from '#engine/cluster/addresses'
+import type { Cluster } from '#engine/cluster/cluster'
+import type { Refusal } from '#engine/control-plane/apiserver/request-server'
+import type { ApiServerInspection } from '#engine/control-plane/apiserver/server'
+import type { ClusterSpec } from '#engine/lab/spec/spec'
 
 /** The refusals that a kubelet gets for a pod or Node that was just deleted or replaced. */
 const afterDeletion = /no relationship found|UID|can only (delete pods|update pod status)/

@@ -1,6 +1,6 @@
-import type { ActionReport } from '../../lab/explanations/result'
-import { durationText } from '../../lab/explanations/words'
-import { type Micros, seconds } from '../../sim/time'
+import type { ActionReport } from '#engine/lab/explanations/result'
+import { durationText } from '#engine/lab/explanations/words'
+import { type Micros, seconds } from '#engine/sim/time'
 import type { Scenario } from '../scenario/scenario'
 import type { InvariantReporter } from './reporter'
 

@@ -1,4 +1,4 @@
-import type { Node, Pod } from '../../api/generated/core-v1'
+import type { Node, Pod } from '#engine/api/generated/core-v1'
 import type { EtcdHistory } from './etcd-history'
 import type { InvariantReporter } from './reporter'
 

@@ -1,4 +1,4 @@
-import type { ProviderState } from '../../lab/state'
+import type { ProviderState } from '#engine/lab/state'
 import type { InvariantReporter } from './reporter'
 import { nameOf, type StoredObjects } from './stored-objects'
 

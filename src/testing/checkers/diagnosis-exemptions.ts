@@ -1,7 +1,7 @@
 // Everything that the checks of the diagnosis let pass, although a rule's words forbid it.
-import type { Pod } from '../../api/generated/core-v1'
-import type { Entry } from '../../lab/diagnosis/diagnosis'
-import { type Micros, minutes, seconds } from '../../sim/time'
+import type { Pod } from '#engine/api/generated/core-v1'
+import type { Entry } from '#engine/lab/diagnosis/diagnosis'
+import { type Micros, minutes, seconds } from '#engine/sim/time'
 
 /**
  * DG4: a request may fail this long after the last input, or after its entry became `ok`.

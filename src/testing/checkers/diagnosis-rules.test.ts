@@ -1,7 +1,7 @@
 // Plants a false statement in a true diagnosis for each rule. `swarm/mutants` plants bugs in its code.
 import { expect, it } from 'vitest'
-import type { Entry } from '../../lab/diagnosis/diagnosis'
-import { minutes, seconds } from '../../sim/time'
+import type { Entry } from '#engine/lab/diagnosis/diagnosis'
+import { minutes, seconds } from '#engine/sim/time'
 import { scenario } from '../scenario/scenario'
 import { typistAt } from '../workstation/typist'
 import { DiagnosisRules } from './diagnosis-rules'

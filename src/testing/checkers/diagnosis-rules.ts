@@ -1,8 +1,8 @@
 // Checks the statements of the diagnosis against what the cluster does while it gets no input.
-import type { Diagnosis, Entry } from '../../lab/diagnosis/diagnosis'
-import { formatDiagnosis } from '../../lab/diagnosis/text'
-import { type Micros, minutes, seconds } from '../../sim/time'
-import { groupBy } from '../../std/group-by'
+import type { Diagnosis, Entry } from '#engine/lab/diagnosis/diagnosis'
+import { formatDiagnosis } from '#engine/lab/diagnosis/text'
+import { type Micros, minutes, seconds } from '#engine/sim/time'
+import { groupBy } from '#engine/std/group-by'
 import { formatSeconds } from '../scenario/failure'
 import type { Scenario } from '../scenario/scenario'
 import {

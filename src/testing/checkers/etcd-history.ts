@@ -1,4 +1,4 @@
-import type { KeyValue, WatchEvent } from '../../control-plane/etcd/client'
+import type { KeyValue, WatchEvent } from '#engine/control-plane/etcd/client'
 import { isEqual } from './equal'
 import type { InvariantReporter } from './reporter'
 

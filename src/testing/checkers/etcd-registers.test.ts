@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { EtcdClient } from '../../control-plane/etcd/client'
-import { type Task, wait } from '../../sim/task'
-import { millis, seconds } from '../../sim/time'
+import type { EtcdClient } from '#engine/control-plane/etcd/client'
+import { type Task, wait } from '#engine/sim/task'
+import { millis, seconds } from '#engine/sim/time'
 import { EtcdCluster, type EtcdTestMember } from '../etcd/cluster'
 import { checkHistory } from '../upstream/porcupine/check'
 import {

@@ -1,5 +1,5 @@
 // Every test that types a command checks that what it admits in words is also in the gap record.
-import type { GapRecord } from '../../sim/gap-record'
+import type { GapRecord } from '#engine/sim/gap-record'
 
 /** "Kubarium doesn't simulate", "isn't simulated", "simulates only", and a container's guess. */
 const admission = /(n't|not) simulate|simulates only|only partly simulated|kubarium: guessing/

@@ -1,4 +1,4 @@
-import type { Simulation } from '../../sim/simulation'
+import type { Simulation } from '#engine/sim/simulation'
 import type { InvariantReporter } from './reporter'
 
 const leaderElectedComponents = [

@@ -1,8 +1,8 @@
-import type { Deployment, ReplicaSet } from '../../api/generated/apps-v1'
-import type { Pod, Service } from '../../api/generated/core-v1'
-import { isReady } from '../../api/machinery/conditions'
-import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
-import type { Simulation } from '../../sim/simulation'
+import type { Deployment, ReplicaSet } from '#engine/api/generated/apps-v1'
+import type { Pod, Service } from '#engine/api/generated/core-v1'
+import { isReady } from '#engine/api/machinery/conditions'
+import { serviceNameLabel } from '#engine/api/networking/endpoint-slice'
+import type { Simulation } from '#engine/sim/simulation'
 import { runtimePods } from './runtime-rules'
 import { nameOf, type StoredObjects } from './stored-objects'
 

@@ -1,6 +1,6 @@
-import type { MemberInspection } from '../../control-plane/etcd/inspection'
-import type { Simulation } from '../../sim/simulation'
-import { type Micros, seconds } from '../../sim/time'
+import type { MemberInspection } from '#engine/control-plane/etcd/inspection'
+import type { Simulation } from '#engine/sim/simulation'
+import { type Micros, seconds } from '#engine/sim/time'
 import type { InvariantReporter } from './reporter'
 
 /** A member's state at its previous inspection. */

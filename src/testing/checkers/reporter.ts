@@ -1,4 +1,4 @@
-import type { Micros } from '../../sim/time'
+import type { Micros } from '#engine/sim/time'
 
 /** Thrown when a run violates a rule of a SPEC.md. */
 export class Violation extends Error {

@@ -1,7 +1,7 @@
 // Plants a bug in a true report for each rule about results.
 import { beforeAll, expect, it } from 'vitest'
-import type { ActionReport } from '../../lab/explanations/result'
-import { seconds } from '../../sim/time'
+import type { ActionReport } from '#engine/lab/explanations/result'
+import { seconds } from '#engine/sim/time'
 import { webDeployment } from '../scenario/manifest'
 import { scenario } from '../scenario/scenario'
 import { InvariantReporter } from './reporter'

@@ -4,15 +4,15 @@ import type {
   PersistentVolume,
   PersistentVolumeClaim,
   Pod,
-} from '../../api/generated/core-v1'
-import type { VolumeAttachment } from '../../api/generated/storage-v1'
-import { isReady } from '../../api/machinery/conditions'
-import { mustQuantity, quantityValue } from '../../api/machinery/quantity'
-import { type KubeObject, keyOf } from '../../api/object'
-import { claimKeysOf, requestedBytes } from '../../api/storage/claims'
-import type { Cluster } from '../../cluster/cluster'
-import type { DiskState } from '../../lab/state'
-import type { BlockDevice } from '../../userland/files/block-device'
+} from '#engine/api/generated/core-v1'
+import type { VolumeAttachment } from '#engine/api/generated/storage-v1'
+import { isReady } from '#engine/api/machinery/conditions'
+import { mustQuantity, quantityValue } from '#engine/api/machinery/quantity'
+import { type KubeObject, keyOf } from '#engine/api/object'
+import { claimKeysOf, requestedBytes } from '#engine/api/storage/claims'
+import type { Cluster } from '#engine/cluster/cluster'
+import type { DiskState } from '#engine/lab/state'
+import type { BlockDevice } from '#engine/userland/files/block-device'
 import type { InvariantReporter } from './reporter'
 import { runtimeOf, runtimePods } from './runtime-rules'
 

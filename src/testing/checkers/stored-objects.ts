@@ -1,8 +1,8 @@
-import type { Deployment, ReplicaSet } from '../../api/generated/apps-v1'
-import type { Endpoints, Node, Pod, Service } from '../../api/generated/core-v1'
-import type { EndpointSlice } from '../../api/generated/discovery-v1'
-import { isReady } from '../../api/machinery/conditions'
-import { controllerOf, type KubeObject } from '../../api/object'
+import type { Deployment, ReplicaSet } from '#engine/api/generated/apps-v1'
+import type { Endpoints, Node, Pod, Service } from '#engine/api/generated/core-v1'
+import type { EndpointSlice } from '#engine/api/generated/discovery-v1'
+import { isReady } from '#engine/api/machinery/conditions'
+import { controllerOf, type KubeObject } from '#engine/api/object'
 
 /** A snapshot of all objects in etcd, grouped by kind, for the rules that hold at quiescence. */
 export class StoredObjects {

@@ -1,6 +1,6 @@
-import type { ActionReport } from '../../lab/explanations/result'
-import type { HistoryInspection } from '../../lab/inspections/history'
-import type { Micros } from '../../sim/time'
+import type { ActionReport } from '#engine/lab/explanations/result'
+import type { HistoryInspection } from '#engine/lab/inspections/history'
+import type { Micros } from '#engine/sim/time'
 import type { Scenario } from '../scenario/scenario'
 import type { InvariantReporter } from './reporter'
 

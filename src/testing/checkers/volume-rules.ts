@@ -1,7 +1,7 @@
 // The rules for the binder and the attach/detach controller, checked at each write to etcd.
-import type { PersistentVolume, PersistentVolumeClaim } from '../../api/generated/core-v1'
-import type { VolumeAttachment } from '../../api/generated/storage-v1'
-import type { KubeObject } from '../../api/object'
+import type { PersistentVolume, PersistentVolumeClaim } from '#engine/api/generated/core-v1'
+import type { VolumeAttachment } from '#engine/api/generated/storage-v1'
+import type { KubeObject } from '#engine/api/object'
 import type { EtcdHistory } from './etcd-history'
 import type { InvariantReporter } from './reporter'
 import { nameOf } from './stored-objects'

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { countVotes } from '../../class/room'
-import type { Poll } from '../../class/state'
-import { randomStream } from '../../sim/random'
+import { randomStream } from '#engine/sim/random'
+import { countVotes } from '#teaching/live-class/room'
+import type { Poll } from '#teaching/live-class/state'
 import { eventually, TestRelay } from './test-relay'
 
 const firstSeed = Number(process.env.KUBARIUM_SEED ?? 1)

@@ -7,10 +7,10 @@ import {
   PART_LENGTH,
   PARTS_MAX,
   STUDENTS_MAX,
-} from '../../class/limits'
-import { countVotes } from '../../class/room'
-import type { StudentClient } from '../../class/student-client'
-import type { TeacherClient } from '../../class/teacher-client'
+} from '#teaching/live-class/limits'
+import { countVotes } from '#teaching/live-class/room'
+import type { StudentClient } from '#teaching/live-class/student-client'
+import type { TeacherClient } from '#teaching/live-class/teacher-client'
 import { namesIn, poll, roomOf, startClass } from './start-class'
 import { eventually, TestRelay } from './test-relay'
 

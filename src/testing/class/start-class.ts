@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
-import { countVotes, onlineIn } from '../../class/room'
-import type { Poll } from '../../class/state'
-import type { TeacherClient } from '../../class/teacher-client'
+import { countVotes, onlineIn } from '#teaching/live-class/room'
+import type { Poll } from '#teaching/live-class/state'
+import type { TeacherClient } from '#teaching/live-class/teacher-client'
 import { eventually, TestRelay } from './test-relay'
 
 export const poll: Poll = {

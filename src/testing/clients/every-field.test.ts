@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { readProtobuf, writeProtobuf } from '../../api/protobuf/envelope'
-import { decodeBody } from '../../api/schema/decode'
-import { definition, definitionNames, structOfKind } from '../../api/schema/schema'
+import { readProtobuf, writeProtobuf } from '#engine/api/protobuf/envelope'
+import { decodeBody } from '#engine/api/schema/decode'
+import { definition, definitionNames, structOfKind } from '#engine/api/schema/schema'
 import { everyField } from './every-field'
 
 const kinds = definitionNames()

@@ -1,4 +1,4 @@
-import { structOfKind, type TypeNode } from '../../api/schema/schema'
+import { structOfKind, type TypeNode } from '#engine/api/schema/schema'
 
 /**
  * Builds a JSON value of a type with every field set. `ancestors` holds the enclosing struct types,

@@ -8,7 +8,10 @@ import { expect, it } from 'vitest'
 import { type ServedTestCluster, serveCluster } from './served-cluster'
 
 const helmPath = process.env.HELM
-const chartScript = new URL('../../cli/helm/release/testdata/create-chart.sh', import.meta.url)
+const chartScript = new URL(
+  '../../engine/terminal-tools/helm/release/testdata/create-chart.sh',
+  import.meta.url,
+)
 
 /** Runs a command line, and returns its stdout. Throws if it fails. */
 type Shell = (line: string) => Promise<string>

@@ -2,9 +2,9 @@ import { generateKeyPairSync } from 'node:crypto'
 import net from 'node:net'
 import * as k8s from '@kubernetes/client-node'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { createCertificateRequest } from '../../api/pki/certificate-request'
-import { subjectFor } from '../../api/pki/name'
-import { type PrivateKey, parsePrivateKey } from '../../api/pki/private-key'
+import { createCertificateRequest } from '#engine/api/pki/certificate-request'
+import { subjectFor } from '#engine/api/pki/name'
+import { type PrivateKey, parsePrivateKey } from '#engine/api/pki/private-key'
 import { type ServedTestCluster, serveCluster } from './served-cluster'
 
 let cluster: ServedTestCluster

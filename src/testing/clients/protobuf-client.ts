@@ -1,6 +1,6 @@
 import { type IncomingMessage, request } from 'node:http'
-import { readProtobuf, writeProtobuf } from '../../api/protobuf/envelope'
-import { WireReader } from '../../api/protobuf/reader'
+import { readProtobuf, writeProtobuf } from '#engine/api/protobuf/envelope'
+import { WireReader } from '#engine/api/protobuf/reader'
 import type { JsonObject } from './samples'
 
 export const PROTOBUF = 'application/vnd.kubernetes.protobuf'

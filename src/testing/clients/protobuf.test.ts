@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
-import { gatewayGroup } from '../../api/gateway-group'
-import { API_GROUPS } from '../../api/machinery/discovery'
-import { decodeBody } from '../../api/schema/decode'
+import { gatewayGroup } from '#engine/api/gateway-group'
+import { API_GROUPS } from '#engine/api/machinery/discovery'
+import { decodeBody } from '#engine/api/schema/decode'
 import { everyField } from './every-field'
 import { type DecodedResponse, encodeProtobuf, PROTOBUF, ProtobufClient } from './protobuf-client'
 import {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { parseAllDocuments } from 'yaml'
-import { API_GROUPS, type ApiResource } from '../../api/machinery/discovery'
+import { API_GROUPS, type ApiResource } from '#engine/api/machinery/discovery'
 
 export type JsonObject = { readonly [key: string]: unknown }
 

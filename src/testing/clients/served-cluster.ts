@@ -2,12 +2,12 @@ import fs from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
-import { Engine } from '../../hosts/engine/engine'
-import { loadHostCertificates } from '../../hosts/server/host-certificates'
-import { createHttpApi } from '../../hosts/server/http-api'
-import { writeKubeconfig } from '../../hosts/server/kubeconfig'
-import { withTls } from '../../hosts/server/tls-server'
-import { defaultSpec } from '../../lab/spec/spec'
+import { defaultSpec } from '#engine/lab/spec/spec'
+import { loadHostCertificates } from '#hosts/command/host-certificates'
+import { createHttpApi } from '#hosts/command/http-api'
+import { writeKubeconfig } from '#hosts/command/kubeconfig'
+import { withTls } from '#hosts/command/tls-server'
+import { Engine } from '#hosts/worker/engine'
 
 export interface ServedTestCluster {
   readonly port: number

@@ -1,8 +1,8 @@
 // The bot doesn't open a lesson's URLs, so these tests check what the lessons promise about them.
 import { expect, it } from 'vitest'
-import { solutionMoves } from '../../lessons/format/moves'
-import { specForStart } from '../../lessons/play/start'
-import { seconds } from '../../sim/time'
+import { seconds } from '#engine/sim/time'
+import { solutionMoves } from '#teaching/lessons/format/moves'
+import { specForStart } from '#teaching/lessons/play/start'
 import { type Scenario, scenario } from '../scenario/scenario'
 import { parseValidLesson } from '../stored/student'
 import { workstationAt } from '../workstation/workstation'

@@ -1,4 +1,4 @@
-import type { Cause } from '../../lab/diagnosis/causes'
+import type { Cause } from '#engine/lab/diagnosis/causes'
 
 /** The cause that the diagnosis must name as each challenge begins, in the order of their files. */
 export const challengeCauses: readonly Cause['type'][] = [

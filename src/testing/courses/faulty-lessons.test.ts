@@ -1,8 +1,8 @@
 // Plays a lesson that breaks each of the bot's rules.
 import { expect, it, onTestFinished, vi } from 'vitest'
-import type { BotEvent } from '../../lessons/bot/plays'
-import type { BotOptions } from '../../lessons/bot/test-lesson'
-import { Accounts } from '../../userland/shell/accounts'
+import { Accounts } from '#engine/userland/shell/accounts'
+import type { BotEvent } from '#teaching/lessons/bot/plays'
+import type { BotOptions } from '#teaching/lessons/bot/test-lesson'
 import { playLesson } from './play-lesson'
 
 const sh = (text: string): string => `\`\`\`sh\n${text}\n\`\`\``

@@ -1,4 +1,4 @@
-import { builtInLessons, type CatalogLesson } from '../../lessons/catalog'
+import { builtInLessons, type CatalogLesson } from '#teaching/lessons/catalog'
 
 export interface LoadedLesson extends CatalogLesson {
   readonly text: string

@@ -2,13 +2,13 @@
 
 import { createHash } from 'node:crypto'
 import { expect, it } from 'vitest'
-import type { Cluster } from '../../cluster/cluster'
-import type { Engine } from '../../hosts/engine/engine'
-import { formatProblem } from '../../hosts/server/lesson-files'
-import type { BotEvent } from '../../lessons/bot/plays'
-import { revisionOf } from '../../lessons/format/revision'
-import answers from '../../lessons/predictions/answers.json'
-import { choiceLetter } from '../../lessons/predictions/solution'
+import type { Cluster } from '#engine/cluster/cluster'
+import { formatProblem } from '#hosts/command/lesson-files'
+import type { Engine } from '#hosts/worker/engine'
+import type { BotEvent } from '#teaching/lessons/bot/plays'
+import { revisionOf } from '#teaching/lessons/format/revision'
+import { choiceLetter } from '#teaching/lessons/predictions/solution'
+import answers from '../../teaching/lessons/predictions/answers.json'
 import { isLanding } from '../../tools/test-run/landing'
 import { narratorLine } from '../gallery/narrator-line'
 import { parseValidLesson } from '../stored/student'
@@ -94,7 +94,9 @@ async function expectToPass(lesson: LessonCase, seed: number): Promise<void> {
   const letters = [...letterByLine.values()].join('')
   if (id === undefined || !/\w/.test(letters)) return
   const entry = [revisionOf(parsed), letters]
-  expect(answers, 'Update src/lessons/predictions/answers.json').toMatchObject({ [id]: entry })
+  expect(answers, 'Update src/teaching/lessons/predictions/answers.json').toMatchObject({
+    [id]: entry,
+  })
 }
 
 /** Whether a landing gives a lesson all its plays, because it was edited since they last passed. */

@@ -1,8 +1,8 @@
-import { Engine } from '../../hosts/engine/engine'
-import { FakeWallClock } from '../../hosts/server/fake-wall-clock'
-import type { ClusterSpec } from '../../lab/spec/spec'
-import { type BotOptions, testLesson } from '../../lessons/bot/test-lesson'
-import type { Problem } from '../../lessons/format/lesson'
+import type { ClusterSpec } from '#engine/lab/spec/spec'
+import { FakeWallClock } from '#hosts/command/fake-wall-clock'
+import { Engine } from '#hosts/worker/engine'
+import { type BotOptions, testLesson } from '#teaching/lessons/bot/test-lesson'
+import type { Problem } from '#teaching/lessons/format/lesson'
 
 interface PlayListeners {
   onStepBegin?(engine: Engine): void

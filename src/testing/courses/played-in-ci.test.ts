@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { builtInLessons } from '../../lessons/catalog'
+import { builtInLessons } from '#teaching/lessons/catalog'
 import { loadedLessons } from './lesson-texts'
 import { isPlayedFully, lessonsOfShard } from './play-built-in'
 

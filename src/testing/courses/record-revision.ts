@@ -1,21 +1,21 @@
 // Records a built-in lesson's revision and answers. `revisions.test.ts` does so with KUBARIUM_RECORD=1.
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
-import { startEngine } from '../../hosts/server/lesson-check'
-import type { Lesson } from '../../lessons/format/lesson'
-import { solutionMoves } from '../../lessons/format/moves'
-import { parseLesson } from '../../lessons/format/parse-lesson'
-import { revisionOf } from '../../lessons/format/revision'
-import { playToStep } from '../../lessons/play/play-to-step'
-import { originOf, specForStart } from '../../lessons/play/start'
-import { beginAndRead, playMoves, waitForStep } from '../../lessons/play/step'
-import { answerIn } from '../../lessons/predictions/solution'
-import { withEngine } from '../../lessons/results/verifier'
+import { startEngine } from '#hosts/command/lesson-check'
+import type { Lesson } from '#teaching/lessons/format/lesson'
+import { solutionMoves } from '#teaching/lessons/format/moves'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
+import { revisionOf } from '#teaching/lessons/format/revision'
+import { playToStep } from '#teaching/lessons/play/play-to-step'
+import { originOf, specForStart } from '#teaching/lessons/play/start'
+import { beginAndRead, playMoves, waitForStep } from '#teaching/lessons/play/step'
+import { answerIn } from '#teaching/lessons/predictions/solution'
+import { withEngine } from '#teaching/lessons/results/verifier'
 import { parseValidLesson } from '../stored/student'
 import type { LoadedLesson } from './lesson-texts'
 
-const indexPath = 'src/lessons/released/index.json'
-const answersPath = 'src/lessons/predictions/answers.json'
+const indexPath = 'src/teaching/lessons/released/index.json'
+const answersPath = 'src/teaching/lessons/predictions/answers.json'
 
 const readTable = <T>(file: string): Record<string, T> => JSON.parse(fs.readFileSync(file, 'utf8'))
 
@@ -36,7 +36,7 @@ export async function recordRevision({ id, text }: LoadedLesson): Promise<void> 
   const { [version]: _, ...released } = readTable<Record<string, string>>(indexPath)[id] ?? {}
   const [lastVersion, lastHash] = Object.entries(released).at(-1) ?? []
   const answers = readTable<readonly string[]>(answersPath)[id]
-  const copyPath = `src/lessons/released/${id}.${lastVersion}.md`
+  const copyPath = `src/teaching/lessons/released/${id}.${lastVersion}.md`
   if (lastHash === hash) {
     if (fs.existsSync(copyPath)) fs.unlinkSync(copyPath)
   } else if (lastHash && !fs.existsSync(copyPath)) {
@@ -52,7 +52,7 @@ export async function recordRevision({ id, text }: LoadedLesson): Promise<void> 
 /** Returns the lesson's latest text in Git that has this revision, under any course and number. */
 function findCommittedText(id: string, hash: string): string {
   const git = (...args: string[]) => execFileSync('git', args, { encoding: 'utf8' })
-  const log = git('log', '--raw', '--format=', '--', `src/lessons/courses/*[0-9]-${id}.md`)
+  const log = git('log', '--raw', '--format=', '--', `src/teaching/lessons/courses/*[0-9]-${id}.md`)
   for (const [, blob = ''] of log.matchAll(/^:\d+ \d+ \w+ (\w+) [^D]/gm)) {
     const text = git('cat-file', 'blob', blob)
     const parsed = parseLesson(text)

@@ -1,7 +1,7 @@
 // The recording in the quick tier. The others are in `recording.test.ts`.
 
 import { expect, it, onTestFinished } from 'vitest'
-import { writeDraft } from '../../lessons/recording/write-draft'
+import { writeDraft } from '#teaching/lessons/recording/write-draft'
 import { playLesson } from './play-lesson'
 import { Teacher } from './recording-teacher'
 

@@ -1,9 +1,9 @@
 // Records lessons in the real engine, with the inputs that the page sends, and lets the bot play them.
 import fs from 'node:fs'
 import { expect, it, onTestFinished } from 'vitest'
-import { presets, specOf } from '../../lab/spec/presets'
-import { hasMarks, presetOf } from '../../lessons/recording/recording'
-import { writeDraft } from '../../lessons/recording/write-draft'
+import { presets, specOf } from '#engine/lab/spec/presets'
+import { hasMarks, presetOf } from '#teaching/lessons/recording/recording'
+import { writeDraft } from '#teaching/lessons/recording/write-draft'
 import { playLesson } from './play-lesson'
 import { openGoals, single, Teacher } from './recording-teacher'
 

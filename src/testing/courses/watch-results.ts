@@ -1,6 +1,6 @@
-import type { Cluster } from '../../cluster/cluster'
-import type { Lesson } from '../../lessons/format/lesson'
-import { seconds } from '../../sim/time'
+import type { Cluster } from '#engine/cluster/cluster'
+import { seconds } from '#engine/sim/time'
+import type { Lesson } from '#teaching/lessons/format/lesson'
 import { EffectRules } from '../checkers/effect-rules'
 import { InvariantReporter, Violation } from '../checkers/reporter'
 

@@ -1,8 +1,8 @@
-import { Cluster } from '../../cluster/cluster'
-import { extras } from '../../cluster/extras'
-import type { LabCommand } from '../../lab/commands/commands'
-import { defaultSpec } from '../../lab/spec/spec'
-import { minutes, seconds } from '../../sim/time'
+import { Cluster } from '#engine/cluster/cluster'
+import { extras } from '#engine/cluster/extras'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import { defaultSpec } from '#engine/lab/spec/spec'
+import { minutes, seconds } from '#engine/sim/time'
 
 const workload = {
   apiVersion: 'apps/v1',

@@ -1,6 +1,6 @@
-import type { EtcdClient, KeyValue, WatchEvent } from '../../control-plane/etcd/client'
-import { Channel, type Task, wait } from '../../sim/task'
-import { millis } from '../../sim/time'
+import type { EtcdClient, KeyValue, WatchEvent } from '#engine/control-plane/etcd/client'
+import { Channel, type Task, wait } from '#engine/sim/task'
+import { millis } from '#engine/sim/time'
 import type { EtcdCluster, EtcdTestMember } from './cluster'
 
 interface Observation {

@@ -1,9 +1,9 @@
-import { loadCertificates } from '../../api/pki/files'
-import { etcdHosts } from '../../cluster/addresses'
-import { installedCertificates } from '../../cluster/control-plane/pki'
-import type { ClientTls } from '../../control-plane/etcd/client'
-import type { EtcdOptions } from '../../control-plane/etcd/server'
-import type { ClusterSpec } from '../../lab/spec/spec'
+import { loadCertificates } from '#engine/api/pki/files'
+import { etcdHosts } from '#engine/cluster/addresses'
+import { installedCertificates } from '#engine/cluster/control-plane/pki'
+import type { ClientTls } from '#engine/control-plane/etcd/client'
+import type { EtcdOptions } from '#engine/control-plane/etcd/server'
+import type { ClusterSpec } from '#engine/lab/spec/spec'
 
 /**
  * Returns the options of one member of a cluster without TLS. Member IDs, and so Raft's node IDs,

@@ -1,4 +1,4 @@
-import type { Random } from '../../sim/random'
+import type { Random } from '#engine/sim/random'
 
 /** Tokens that are edge cases for number parsing, Unicode, JavaScript objects or syntax. */
 const edgeCases = [

@@ -1,6 +1,6 @@
 import vm from 'node:vm'
 import { describe, expect, it } from 'vitest'
-import { randomStream } from '../../sim/random'
+import { randomStream } from '#engine/sim/random'
 import { mutate } from './mutate'
 import { targets } from './targets'
 

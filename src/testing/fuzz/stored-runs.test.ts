@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import { expect, it } from 'vitest'
-import { parseRun, serializeRun } from '../../lab/runs/run-file'
-import { randomStream } from '../../sim/random'
+import { parseRun, serializeRun } from '#engine/lab/runs/run-file'
+import { randomStream } from '#engine/sim/random'
 import { decodeRunHash, encodeRunHash } from '../../ui/runs/link'
 import { mutate, mutateJson } from './mutate'
 

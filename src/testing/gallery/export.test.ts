@@ -1,8 +1,8 @@
 // Exports of objects that the gallery doesn't have: those of kubectl's generators and later edits.
 import { beforeAll, describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../api/object'
-import { seconds } from '../../sim/time'
-import { exportNotes } from '../../transfer/export/export-notes'
+import type { KubeObject } from '#engine/api/object'
+import { exportNotes } from '#engine/import-export/export/export-notes'
+import { seconds } from '#engine/sim/time'
 import { workstationAt } from '../workstation/workstation'
 import { exportOf } from './exported'
 import { Learner } from './learner'

@@ -1,8 +1,8 @@
 // Exports a learner's objects, and applies them to another cluster.
-import type { KubeObject } from '../../api/object'
-import { toYaml } from '../../manifest/write/to-yaml'
-import { seconds } from '../../sim/time'
-import { exportManifests } from '../../transfer/export/export-manifests'
+import type { KubeObject } from '#engine/api/object'
+import { exportManifests } from '#engine/import-export/export/export-manifests'
+import { seconds } from '#engine/sim/time'
+import { toYaml } from '#manifest/write/to-yaml'
 import { Learner } from './learner'
 
 export function exportOf({ scenario }: Learner): readonly KubeObject[] {

@@ -1,5 +1,5 @@
-import type { Cluster } from '../../cluster/cluster'
-import { placesText } from '../../lab/explanations/result'
+import type { Cluster } from '#engine/cluster/cluster'
+import { placesText } from '#engine/lab/explanations/result'
 
 /** Returns the narrator's two places now, with a bar between them. */
 export function narratorLine(cluster: Cluster): string {

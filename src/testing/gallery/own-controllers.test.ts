@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { examples } from '../../lessons/examples/catalog'
-import { seconds } from '../../sim/time'
+import { seconds } from '#engine/sim/time'
+import { examples } from '#teaching/lessons/examples/catalog'
 import { discover } from '../../ui/editor/controller/discover'
 import { controllerManifest } from '../../ui/editor/controller/manifest'
 import { controllerNames } from '../../ui/editor/controller/names'

@@ -1,12 +1,12 @@
 // Makes random slips in the examples' manifests, and compares the editor's reading with kubectl's.
 // `KUBARIUM_CASES=20000` tries more texts.
 import { expect, it } from 'vitest'
-import { CliFailure } from '../../cli/cobra/failure'
-import { objectsInManifest } from '../../cli/kubectl/manifest'
-import { examples } from '../../lessons/examples/catalog'
-import { parseManifest } from '../../manifest/parse/parse-manifest'
-import { writePlan } from '../../manifest/write/write-plan'
-import { randomStream } from '../../sim/random'
+import { randomStream } from '#engine/sim/random'
+import { CliFailure } from '#engine/terminal-tools/cobra/failure'
+import { objectsInManifest } from '#engine/terminal-tools/kubectl/manifest'
+import { parseManifest } from '#manifest/parse/parse-manifest'
+import { writePlan } from '#manifest/write/write-plan'
+import { examples } from '#teaching/lessons/examples/catalog'
 import { flattenLists } from '../../ui/editor/run/objects'
 
 const CASES = Number(process.env.KUBARIUM_CASES ?? 250)

@@ -1,13 +1,13 @@
 // Makes slips of the hand in the examples' manifests, and checks the editor's repairs.
 import { expect, it } from 'vitest'
-import { examples } from '../../lessons/examples/catalog'
-import { loadSchema } from '../../manifest/parse/kubernetes-schema'
-import { parseManifest } from '../../manifest/parse/parse-manifest'
-import { inspect } from '../../manifest/repair/inspect'
-import { withLineEdit } from '../../manifest/repair/line-edit'
-import { textReviewer } from '../../manifest/repair/review-text'
-import { randomStream } from '../../sim/random'
-import { jsonEqual } from '../../std/json-equal'
+import { randomStream } from '#engine/sim/random'
+import { jsonEqual } from '#engine/std/json-equal'
+import { loadSchema } from '#manifest/parse/kubernetes-schema'
+import { parseManifest } from '#manifest/parse/parse-manifest'
+import { inspect } from '#manifest/repair/inspect'
+import { withLineEdit } from '#manifest/repair/line-edit'
+import { textReviewer } from '#manifest/repair/review-text'
+import { examples } from '#teaching/lessons/examples/catalog'
 import { sampleOf } from '../../tools/test-run/landing'
 
 const SLIPS: readonly ((line: string) => string)[] = [

@@ -1,8 +1,8 @@
 // A step that was earned stays in the result, until the student restarts the lesson and confirms.
 import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest'
-import { solutionMoves } from '../../lessons/format/moves'
-import { predictedChoices } from '../../lessons/predictions/stored-choice'
-import { findRevision } from '../../lessons/revisions'
+import { solutionMoves } from '#teaching/lessons/format/moves'
+import { predictedChoices } from '#teaching/lessons/predictions/stored-choice'
+import { findRevision } from '#teaching/lessons/revisions'
 import { storeRunFile } from '../../ui/lessons/stored-run-file'
 import { allRuns, setRunName } from '../../ui/session/runs/storage'
 import lessonText from '../stored/testdata/0.1.0/lesson.md?raw'

@@ -1,7 +1,7 @@
 // Whatever a student does, the menu and the result have exactly the steps that the student has solved.
 import 'fake-indexeddb/auto'
 import { afterAll, beforeEach, expect, it } from 'vitest'
-import { type Random, randomStream } from '../../sim/random'
+import { type Random, randomStream } from '#engine/sim/random'
 import { sampleOf } from '../../tools/test-run/landing'
 import { encodeLessonHash } from '../../ui/lessons/homework/lesson-link'
 import { allRuns, setRunName } from '../../ui/session/runs/storage'

@@ -4,17 +4,17 @@ import './browser'
 import { IDBFactory } from 'fake-indexeddb'
 import { createRoot } from 'react-dom/client'
 import { expect, vi } from 'vitest'
-import * as extras from '../../cluster/extras'
-import type { StartEngine } from '../../hosts/engine/client'
-import { Engine } from '../../hosts/engine/engine'
-import { waitForStep } from '../../lessons/play/step'
-import { serializeResult } from '../../lessons/results/result-file'
-import { checkFile, resultRows } from '../../lessons/results/result-rows'
+import * as extras from '#engine/cluster/extras'
+import type { StartEngine } from '#hosts/worker/client'
+import { Engine } from '#hosts/worker/engine'
+import { waitForStep } from '#teaching/lessons/play/step'
+import { serializeResult } from '#teaching/lessons/results/result-file'
+import { checkFile, resultRows } from '#teaching/lessons/results/result-rows'
 import type { Page } from '../../ui/session/owners/page'
 import { LocksFixture } from '../../ui/session/runs/locks-fixture'
 import '../fixtures/all-modules'
 
-vi.mock('../../hosts/engine/client', () => ({
+vi.mock('#hosts/worker/client', () => ({
   startEngine: ((spec, options) => startEngine(spec, options)) satisfies StartEngine,
 }))
 vi.mock('../../ui/app/shell', () => ({ AppShell: () => null }))

@@ -1,11 +1,11 @@
 // A learner keeps their variant, and work on an earlier revision keeps its meaning.
 
 import { afterAll, beforeEach, expect, it, vi } from 'vitest'
-import { solutionMoves } from '../../lessons/format/moves'
-import { revisionOf } from '../../lessons/format/revision'
-import { serializeResult } from '../../lessons/results/result-file'
-import { checkFile, resultRows } from '../../lessons/results/result-rows'
-import type { Revision } from '../../lessons/revisions'
+import { solutionMoves } from '#teaching/lessons/format/moves'
+import { revisionOf } from '#teaching/lessons/format/revision'
+import { serializeResult } from '#teaching/lessons/results/result-file'
+import { checkFile, resultRows } from '#teaching/lessons/results/result-rows'
+import type { Revision } from '#teaching/lessons/revisions'
 import { parseValidLesson } from '../stored/student'
 import text from '../stored/testdata/lesson-vary.md?raw'
 import progress from '../stored/testdata/progress-3.json?raw'
@@ -33,7 +33,7 @@ for (const [version, source] of Object.entries({ '0.1.0': earlierText, '0.2.0': 
   const file = { title: lesson.title, stepCount: lesson.steps.length, loadText: async () => source }
   history.push({ ...file, version, hash: revisionOf(lesson) })
 }
-vi.mock('../../lessons/revisions', () => ({
+vi.mock('#teaching/lessons/revisions', () => ({
   builtInIdOf: () => 'note',
   revisionsOf: () => history,
   findRevision: (_: string, hash = history[0]?.hash) => history.find((one) => one.hash === hash),

@@ -1,8 +1,8 @@
-import type { Transport } from '../../client/transport'
-import type { LabCommand } from '../../lab/commands/commands'
-import type { LabChannel } from '../../lab/lab'
-import type { RecordedRun } from '../../lab/runs/run'
-import type { Random } from '../../sim/random'
+import type { Transport } from '#engine/client/transport'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import type { LabChannel } from '#engine/lab/lab'
+import type { RecordedRun } from '#engine/lab/runs/run'
+import type { Random } from '#engine/sim/random'
 import { randomFault, randomWrite } from '../fixtures/random-inputs'
 
 /**

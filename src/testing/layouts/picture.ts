@@ -1,7 +1,7 @@
 // Lays out a case as the page does, and reduces any layout to one list of rectangles.
 
-import type { Pod } from '../../api/generated/core-v1'
-import { groupBy } from '../../std/group-by'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { groupBy } from '#engine/std/group-by'
 import type { Rect } from '../../ui/base/rect'
 import type { Disk } from '../../ui/kinds/storage/disks'
 import { chooseLayout, wantsRows } from '../../ui/stage/choose-layout'

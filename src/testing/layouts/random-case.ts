@@ -1,6 +1,6 @@
 // Generates a cluster, an app, a fault and a stage from a seed.
 
-import { type Random, randomStream } from '../../sim/random'
+import { type Random, randomStream } from '#engine/sim/random'
 import type { Scene } from '../../ui/stage/choose-layout'
 import { WAITING } from '../../ui/stage/pods/pod-index'
 import type { Row } from '../../ui/stage/rows/row'

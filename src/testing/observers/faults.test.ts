@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { Status } from '../../api/generated/meta-v1'
-import { ApiClient } from '../../client/api-client'
-import type { ApiRequest, ApiResponse } from '../../client/request'
-import { administrator } from '../../cluster/outside'
-import { type Micros, minutes, seconds } from '../../sim/time'
+import type { Status } from '#engine/api/generated/meta-v1'
+import { ApiClient } from '#engine/client/api-client'
+import type { ApiRequest, ApiResponse } from '#engine/client/request'
+import { administrator } from '#engine/cluster/outside'
+import { type Micros, minutes, seconds } from '#engine/sim/time'
 import { type Scenario, scenario } from '../scenario/scenario'
 
 const pods: ApiRequest = { method: 'GET', path: '/api/v1/namespaces/kube-system/pods' }

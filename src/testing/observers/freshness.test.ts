@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { CONFIGMAPS, PODS } from '../../api/resources'
-import type { ApiResponse } from '../../client/request'
-import { randomStream } from '../../sim/random'
-import { millis, minutes, seconds } from '../../sim/time'
+import { CONFIGMAPS, PODS } from '#engine/api/resources'
+import type { ApiResponse } from '#engine/client/request'
+import { randomStream } from '#engine/sim/random'
+import { millis, minutes, seconds } from '#engine/sim/time'
 import { scenario } from '../scenario/scenario'
 
 const path = '/api/v1/namespaces/default/configmaps'

@@ -1,9 +1,9 @@
-import type { Status } from '../../api/generated/meta-v1'
-import type { KubeObject } from '../../api/object'
-import type { ApiRequest, ApiResponse } from '../../client/request'
-import type { WatchHandle } from '../../client/transport'
-import type { Cluster } from '../../cluster/cluster'
-import type { Random } from '../../sim/random'
+import type { Status } from '#engine/api/generated/meta-v1'
+import type { KubeObject } from '#engine/api/object'
+import type { ApiRequest, ApiResponse } from '#engine/client/request'
+import type { WatchHandle } from '#engine/client/transport'
+import type { Cluster } from '#engine/cluster/cluster'
+import type { Random } from '#engine/sim/random'
 import { type RequestHints, randomReadOnlyRequest, randomWatch } from './read-only-requests'
 
 const watchesMax = 12

@@ -1,5 +1,5 @@
-import type { ApiRequest } from '../../client/request'
-import type { Random } from '../../sim/random'
+import type { ApiRequest } from '#engine/client/request'
+import type { Random } from '#engine/sim/random'
 
 const apis = [
   ['/api/v1', ['pods', 'services', 'events', 'endpoints', 'configmaps', 'secrets']],

@@ -1,6 +1,6 @@
 // Installs jsdom, and the browser APIs that the page needs and jsdom lacks. There is no layout, CSS or
 // painting: a test of those is a journey.
-import type { ManifestReply, ManifestRequest } from '../../manifest/protocol'
+import type { ManifestReply, ManifestRequest } from '#manifest/protocol'
 import 'fake-indexeddb/auto'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { builtinEnvironments } from 'vitest/runtime'

@@ -1,6 +1,6 @@
 // Opens the pictures of the editor's lines in a component test, which has no Monaco to draw their signs.
 import { expect } from 'vitest'
-import { jsonEqual } from '../../std/json-equal'
+import { jsonEqual } from '#engine/std/json-equal'
 import { type Pictured, showPicture } from '../../ui/commands/show-picture'
 import { signsOf } from '../../ui/editor/notes/line-signs'
 import { liveObjectsOf } from '../../ui/editor/notes/use-line-notes'

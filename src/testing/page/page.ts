@@ -1,14 +1,14 @@
 import { userEvent } from '@testing-library/user-event'
 import { expect } from 'vitest'
-import type { Engine } from '../../hosts/engine/engine'
-import type { CommandResult, LabCommand } from '../../lab/commands/commands'
-import { parseDuration } from '../../lab/commands/duration'
+import type { CommandResult, LabCommand } from '#engine/lab/commands/commands'
+import { parseDuration } from '#engine/lab/commands/duration'
 import {
   type ClusterSpec,
   defaultSpec,
   newClusterDefaults,
   withoutAddOns,
-} from '../../lab/spec/spec'
+} from '#engine/lab/spec/spec'
+import type { Engine } from '#hosts/worker/engine'
 import type { Page } from '../../ui/session/owners/page'
 import type { Session } from '../../ui/session/owners/session'
 import type { RunStart } from '../../ui/session/runs/run-start'

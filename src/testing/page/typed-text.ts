@@ -1,5 +1,5 @@
 // Random text with a typist's timing, for the tests of keys that miss the editor.
-import { randomStream } from '../../sim/random'
+import { randomStream } from '#engine/sim/random'
 
 const OPENINGS = [
   'apiVersion: v1',

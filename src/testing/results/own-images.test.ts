@@ -1,8 +1,8 @@
 // What the narrator says when the user's own image reaches a node or a registry.
 import { assert, expect, it } from 'vitest'
-import { specFromFlags } from '../../hosts/server/cluster-flags'
-import { placesText } from '../../lab/explanations/result'
-import { millis } from '../../sim/time'
+import { placesText } from '#engine/lab/explanations/result'
+import { millis } from '#engine/sim/time'
+import { specFromFlags } from '#hosts/command/cluster-flags'
 import { checkStatements } from '../checkers/statements/check-statements'
 import { scenario } from '../scenario/scenario'
 import { typistAt } from '../workstation/typist'

@@ -1,8 +1,8 @@
 // What a result says about requests agrees with the client's own counts.
 import { expect, it, vi } from 'vitest'
-import { VisitTally } from '../../explain/results/visit-tally'
-import { placesText } from '../../lab/explanations/result'
-import { seconds } from '../../sim/time'
+import { VisitTally } from '#engine/explain/results/visit-tally'
+import { placesText } from '#engine/lab/explanations/result'
+import { seconds } from '#engine/sim/time'
 import { scenario } from '../scenario/scenario'
 
 const deleteOne = 'kubectl delete $(kubectl get pods -o name | head -1)'

@@ -1,9 +1,9 @@
 // A result may name a setting only if the wait follows it. Each case runs once as written, and
 // once with each named setting raised.
 import { expect, it, vi } from 'vitest'
-import type { SpentWait } from '../../lab/explanations/result'
-import { ProbeWorker } from '../../node/kubelet/probes/probe-worker'
-import { seconds } from '../../sim/time'
+import type { SpentWait } from '#engine/lab/explanations/result'
+import { ProbeWorker } from '#engine/node/kubelet/probes/probe-worker'
+import { seconds } from '#engine/sim/time'
 import { scenario } from '../scenario/scenario'
 
 /** The values of a case, by the name under which a result states them. */

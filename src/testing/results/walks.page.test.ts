@@ -1,9 +1,9 @@
 // Plays the diagnosis swarm's random actions in the page, and compares the narrator with the cards.
 
 import { expect, it } from 'vitest'
-import type { Entry } from '../../lab/diagnosis/diagnosis'
-import type { LabState } from '../../lab/state'
-import { randomStream } from '../../sim/random'
+import type { Entry } from '#engine/lab/diagnosis/diagnosis'
+import type { LabState } from '#engine/lab/state'
+import { randomStream } from '#engine/sim/random'
 import { sampleOf } from '../../tools/test-run/landing'
 import { engines } from '../page/lifecycle'
 import { renderPage, type TestPage } from '../page/page'

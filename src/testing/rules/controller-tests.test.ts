@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { slowTestFiles } from '../../tools/test-run/tiers.ts'
 
 const root = path.resolve(import.meta.dirname, '../../..')
-const controllers = 'src/control-plane/controllers'
+const controllers = 'src/engine/control-plane/controllers'
 
 function runsController(file: string): boolean {
   if (!fs.existsSync(path.join(root, file))) return false

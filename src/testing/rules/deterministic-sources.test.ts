@@ -4,7 +4,6 @@ import fs from 'node:fs'
 import path from 'node:path'
 import * as ts from 'typescript/ast'
 import { expect, it } from 'vitest'
-import { deterministicDirectories } from '../../tools/checks/deterministic-directories.ts'
 import { lineOf, parseSource } from './syntax-tree'
 
 const src = path.resolve(import.meta.dirname, '../..')
@@ -32,7 +31,11 @@ const bannedGlobals = new Map([
  * Files whose types may name `Promise`, because they declare interfaces that are implemented
  * outside the deterministic code.
  */
-const hostInterfaces = ['client/transport.ts', 'lab/lab.ts', 'sim/lazy-module.ts']
+const hostInterfaces = [
+  'engine/client/transport.ts',
+  'engine/lab/lab.ts',
+  'engine/sim/lazy-module.ts',
+]
 
 /** A quick filter: only the files that match this pattern are parsed. */
 const suspectWords = new RegExp(
@@ -94,17 +97,14 @@ it.each(['x = { Date: "new Date" }.Date', 'env.random.below(2)'])('allows %s', (
   expect(hostDependencies('sample.ts', text)).toEqual([])
 })
 
-it.each(deterministicDirectories)(
-  '%s uses no time, randomness or locale of the host',
-  (directory) => {
-    const files = fs
-      .readdirSync(path.join(src, directory), { recursive: true, encoding: 'utf8' })
-      .filter((name) => /(?<!\.test)\.ts$/.test(name))
-      .map((name) => `${directory}/${name.replaceAll(path.sep, '/')}`)
-    expect(files).not.toEqual([])
-    const found = files.flatMap((name) =>
-      hostDependencies(name, fs.readFileSync(path.join(src, name), 'utf8')),
-    )
-    expect(found).toEqual([])
-  },
-)
+it('the engine uses no time, randomness or locale of the host', () => {
+  const files = fs
+    .readdirSync(path.join(src, 'engine'), { recursive: true, encoding: 'utf8' })
+    .filter((name) => /(?<!\.test)\.ts$/.test(name))
+    .map((name) => `engine/${name.replaceAll(path.sep, '/')}`)
+  expect(files).not.toEqual([])
+  const found = files.flatMap((name) =>
+    hostDependencies(name, fs.readFileSync(path.join(src, name), 'utf8')),
+  )
+  expect(found).toEqual([])
+})

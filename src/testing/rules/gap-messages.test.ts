@@ -3,9 +3,8 @@ import fs from 'node:fs'
 import path from 'node:path'
 import * as ts from 'typescript/ast'
 import { expect, it } from 'vitest'
-import { CauseRecord } from '../../sim/causes'
-import { ignoredGap } from '../../std/gap'
-import { deterministicDirectories } from '../../tools/checks/deterministic-directories.ts'
+import { CauseRecord } from '#engine/sim/causes'
+import { ignoredGap } from '#engine/std/gap'
 import { assertGapsRecorded } from '../checkers/gap-notices'
 import { lineOf, parseSource } from './syntax-tree'
 
@@ -13,17 +12,18 @@ const src = path.resolve(import.meta.dirname, '../..')
 
 /** The files with other strings that have the word, with the reason. */
 const allowed: Record<string, string> = {
-  'cli/helm/commands/version.ts': 'help text',
-  'cli/workstation/help-program.ts': 'help text',
-  'explain/captions/components.ts': 'the caption of a recorded notice',
-  'explain/statements/workload-kinds.ts': "a result that repeats a recorded gap's skipped work",
-  'node/kubelet/containers/call-scope.ts': "why Kubarium's own annotation doesn't apply",
-  'node/kubelet/containers/container-starter.ts': 'a caveat; the runtime records each guess',
-  'sim/notices.ts': 'the step of a recorded notice',
-  'userland/images/apache/wordpress.ts': 'a page that is recorded as a placeholder',
-  'userland/images/families/kodekloud.ts': "a file's content",
-  'userland/images/stand-ins/stand-in-page.ts': 'a page that is recorded as a placeholder',
-  'userland/shell/programs/text/yq/yq.ts': 'help text',
+  'engine/terminal-tools/helm/commands/version.ts': 'help text',
+  'engine/terminal-tools/workstation/help-program.ts': 'help text',
+  'engine/explain/captions/components.ts': 'the caption of a recorded notice',
+  'engine/explain/statements/workload-kinds.ts':
+    "a result that repeats a recorded gap's skipped work",
+  'engine/node/kubelet/containers/call-scope.ts': "why Kubarium's own annotation doesn't apply",
+  'engine/node/kubelet/containers/container-starter.ts': 'a caveat; the runtime records each guess',
+  'engine/sim/notices.ts': 'the step of a recorded notice',
+  'engine/userland/images/apache/wordpress.ts': 'a page that is recorded as a placeholder',
+  'engine/userland/images/families/kodekloud.ts': "a file's content",
+  'engine/userland/images/stand-ins/stand-in-page.ts': 'a page that is recorded as a placeholder',
+  'engine/userland/shell/programs/text/yq/yq.ts': 'help text',
 }
 /** The tag of a call whose target is outside the cluster. */
 const tag = 'not simulated'
@@ -55,17 +55,15 @@ it('finds a bare message, but not that of a gap', () => {
 })
 
 it('has no message with "simulate" outside a gap', () => {
-  const found = deterministicDirectories.flatMap((directory) =>
-    fs
-      .readdirSync(path.join(src, directory), { recursive: true, encoding: 'utf8' })
-      .map((name) => `${directory}/${name.replaceAll('\\', '/')}`)
-      .filter((name) => name.endsWith('.ts') && !/\.test\.ts$|\/testing\//.test(name))
-      .flatMap((name) => {
-        const text = fs.readFileSync(path.join(src, name), 'utf8')
-        const lines = /['"`].*\bsimulate/.test(text) ? bareMessages(name, text) : []
-        return lines.length > 0 ? [[name, lines] as const] : []
-      }),
-  )
+  const found = fs
+    .readdirSync(path.join(src, 'engine'), { recursive: true, encoding: 'utf8' })
+    .map((name) => `engine/${name.replaceAll('\\', '/')}`)
+    .filter((name) => name.endsWith('.ts') && !/\.test\.ts$|\/testing\//.test(name))
+    .flatMap((name) => {
+      const text = fs.readFileSync(path.join(src, name), 'utf8')
+      const lines = /['"`].*\bsimulate/.test(text) ? bareMessages(name, text) : []
+      return lines.length > 0 ? [[name, lines] as const] : []
+    })
   expect(found.filter(([name]) => !allowed[name])).toEqual([])
   expect(Object.keys(allowed).filter((name) => !found.some(([one]) => one === name))).toEqual([])
 })

@@ -1,9 +1,9 @@
 // Generates docs/reference/known-images.md from the image catalogue. KUBARIUM_RECORD=1 rewrites the page.
 import fs from 'node:fs'
 import { expect, it } from 'vitest'
-import { shortRepository } from '../../lab/calls/repository-patterns'
-import { nonReleaseImages } from '../../userland/images/families/all'
-import { releaseImages } from '../../userland/images/families/release'
+import { shortRepository } from '#engine/lab/calls/repository-patterns'
+import { nonReleaseImages } from '#engine/userland/images/families/all'
+import { releaseImages } from '#engine/userland/images/families/release'
 
 const page = new URL('../../../docs/reference/known-images.md', import.meta.url)
 const entries = [...releaseImages, ...nonReleaseImages]
@@ -53,7 +53,7 @@ it('docs/reference/known-images.md lists the images of the catalogue', () => {
 })
 
 it('the page has the list of known images, from which it recognizes stand-ins', () => {
-  const file = new URL('../../lab/calls/known-images.json', import.meta.url)
+  const file = new URL('../../engine/lab/calls/known-images.json', import.meta.url)
   const expected = [...new Set(entries.map(({ repository }) => shortRepository(repository)))].sort()
   if (process.env.KUBARIUM_RECORD) fs.writeFileSync(file, `${JSON.stringify(expected, null, 2)}\n`)
   const hint = 'the list is stale: rerun this test with KUBARIUM_RECORD=1'

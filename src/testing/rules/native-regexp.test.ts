@@ -1,4 +1,4 @@
-// The native `RegExp` backtracks without a limit. Patterns from users go to `src/std/regex` instead.
+// The native `RegExp` backtracks without a limit. Patterns from users go to `src/engine/std/regex` instead.
 import fs from 'node:fs'
 import path from 'node:path'
 import * as ts from 'typescript/ast'
@@ -12,19 +12,19 @@ const src = path.resolve(import.meta.dirname, '../..')
  * has exactly one such pattern.
  */
 const allowed = {
-  'api/machinery/names.ts': "a function that anchors the file's own constants",
-  'api/schema/structural.ts': 'patterns of the built-in Gateway API schemas',
-  'cli/login/kubeadm/extra-volumes.ts': 'one of two fixed field names',
-  'explain/diagnosis/network/client-settings.ts': "the constants of the file's own table",
-  'hosts/engine/download/shorten-index.ts': 'fixed field names and an indentation of spaces',
-  'lab/calls/data-directory.ts': 'fixed names of settings',
-  'lessons/recording/effect-goals.ts': 'escaped names of variables, which repeat nothing',
-  'transfer/remedies/inputs.ts': 'an imported constant',
+  'engine/api/machinery/names.ts': "a function that anchors the file's own constants",
+  'engine/api/schema/structural.ts': 'patterns of the built-in Gateway API schemas',
+  'engine/terminal-tools/login/kubeadm/extra-volumes.ts': 'one of two fixed field names',
+  'engine/explain/diagnosis/network/client-settings.ts': "the constants of the file's own table",
+  'hosts/worker/download/shorten-index.ts': 'fixed field names and an indentation of spaces',
+  'engine/lab/calls/data-directory.ts': 'fixed names of settings',
+  'teaching/lessons/recording/effect-goals.ts': 'escaped names of variables, which repeat nothing',
+  'engine/import-export/remedies/inputs.ts': 'an imported constant',
   'ui/app/offline/versions.ts': '`caches.match` takes a URL',
   'ui/editor/edits/correction.ts': 'an escaped word, which repeats nothing',
-  'userland/images/languages/listen-call.ts': "the constants of the file's own table",
-  'userland/images/languages/route-list.ts': "a variable's name, which repeats nothing",
-  'what-if/trials/data/scripts.ts': 'fixed names of variables',
+  'engine/userland/images/languages/listen-call.ts': "the constants of the file's own table",
+  'engine/userland/images/languages/route-list.ts': "a variable's name, which repeats nothing",
+  'teaching/what-if/trials/data/scripts.ts': 'fixed names of variables',
 }
 
 /** The string methods that compile a string argument to a `RegExp`. */

@@ -1,7 +1,7 @@
 // Checks an option table against the source code of its program.
 import fs from 'node:fs'
 import path from 'node:path'
-import { optionNames, type SupportTable } from '../../api/machinery/not-simulated'
+import { optionNames, type SupportTable } from '#engine/api/machinery/not-simulated'
 
 const src = path.resolve(import.meta.dirname, '../..')
 

@@ -5,13 +5,13 @@ import fs from 'node:fs'
 import path from 'node:path'
 import * as ts from 'typescript/ast'
 import { expect, it } from 'vitest'
-import { optionEntries, optionNames } from '../../api/machinery/not-simulated'
-import { unreadFlags } from '../../cli/login/etcd/command-line'
-import { etcdctl, etcdutl } from '../../cli/login/etcd/tools'
-import * as servers from '../../userland/images/servers/option-support'
-import { curlSupport } from '../../userland/shell/programs/network/curl/options'
-import { digSupport } from '../../userland/shell/programs/network/dig'
-import { opensslSupport } from '../../userland/shell/programs/network/openssl/openssl'
+import { optionEntries, optionNames } from '#engine/api/machinery/not-simulated'
+import { unreadFlags } from '#engine/terminal-tools/login/etcd/command-line'
+import { etcdctl, etcdutl } from '#engine/terminal-tools/login/etcd/tools'
+import * as servers from '#engine/userland/images/servers/option-support'
+import { curlSupport } from '#engine/userland/shell/programs/network/curl/options'
+import { digSupport } from '#engine/userland/shell/programs/network/dig'
+import { opensslSupport } from '#engine/userland/shell/programs/network/openssl/openssl'
 import { sourceFilesAt, unreadOptions } from './option-reads'
 import { descendantsOf, lineOf, parseSource } from './syntax-tree'
 
@@ -200,7 +200,11 @@ it.each([
 })
 
 it('no program ignores an option or an operand silently', () => {
-  const files = ['userland', 'cli/login', 'cli/workstation']
+  const files = [
+    'engine/userland',
+    'engine/terminal-tools/login',
+    'engine/terminal-tools/workstation',
+  ]
     .flatMap(sourceFilesAt)
     .map((name) => [name, fs.readFileSync(name, 'utf8')] as const)
     .filter(([, text]) => /short:|[oO]ptions\.|operands/.test(text))
@@ -225,7 +229,7 @@ it.each([
 })
 
 it("etcd's tools read every flag that their table doesn't list as unread", () => {
-  const code = sourceFilesAt('cli/login/etcd')
+  const code = sourceFilesAt('engine/terminal-tools/login/etcd')
     .map((name) => fs.readFileSync(name, 'utf8'))
     .join('')
   const flags = [etcdctl, etcdutl].flatMap(({ globalFlags, commands }) => [

@@ -30,7 +30,7 @@ function isObjectStatus(property: TypeSymbol | undefined): boolean {
     const file = pathInSrc(declaration.getSourceFile().fileName)
     const owner = declaration.parent
     const isStatusResponse = ts.isInterfaceDeclaration(owner) && owner.name.text === 'Status'
-    return file.startsWith('api/generated/') && !isStatusResponse
+    return file.startsWith('engine/api/generated/') && !isStatusResponse
   })
 }
 

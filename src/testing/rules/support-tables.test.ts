@@ -3,23 +3,23 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import data from '../../api/data/schema.json'
-import { podFieldSupport } from '../../api/kinds/pod/field-support'
-import { fieldTree } from '../../api/kinds/pod/unsimulated-fields'
-import { optionEntries, optionNames, type SupportTable } from '../../api/machinery/not-simulated'
+import { podFieldSupport } from '#engine/api/kinds/pod/field-support'
+import { fieldTree } from '#engine/api/kinds/pod/unsimulated-fields'
+import { optionEntries, optionNames, type SupportTable } from '#engine/api/machinery/not-simulated'
 import {
   controllerSettings,
   missingControllers,
   validateElection,
-} from '../../cluster/control-plane/controller-flags'
-import { changedGates } from '../../cluster/control-plane/feature-gates'
-import { flagSupport } from '../../cluster/control-plane/flag-support'
-import { type Flags, parseFlags } from '../../cluster/control-plane/flags'
-import { knownFlags } from '../../cluster/control-plane/known-flags'
-import { assumedFlags, unsimulatedFlags } from '../../cluster/control-plane/unsimulated-flags'
-import { schedulerFieldSupport } from '../../control-plane/scheduler/configuration/fields'
-import { defaultSpec } from '../../lab/spec/spec'
-import { kubeletFieldSupport } from '../../node/kubelet/configuration-fields'
+} from '#engine/cluster/control-plane/controller-flags'
+import { changedGates } from '#engine/cluster/control-plane/feature-gates'
+import { flagSupport } from '#engine/cluster/control-plane/flag-support'
+import { type Flags, parseFlags } from '#engine/cluster/control-plane/flags'
+import { knownFlags } from '#engine/cluster/control-plane/known-flags'
+import { assumedFlags, unsimulatedFlags } from '#engine/cluster/control-plane/unsimulated-flags'
+import { schedulerFieldSupport } from '#engine/control-plane/scheduler/configuration/fields'
+import { defaultSpec } from '#engine/lab/spec/spec'
+import { kubeletFieldSupport } from '#engine/node/kubelet/configuration-fields'
+import data from '../../engine/api/data/schema.json'
 import { misfiledOptions } from './option-reads'
 
 const definitions = data.definitions as { readonly [name: string]: { properties?: object } }

@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import * as ts from 'typescript/ast'
 import { describe, expect, it } from 'vitest'
-import { minorVersion } from '../../api/machinery/releases'
+import { minorVersion } from '#engine/api/machinery/releases'
 import { descendantsOf, lineOf, parseSource } from './syntax-tree'
 
 const src = path.resolve(import.meta.dirname, '../..')

@@ -1,6 +1,6 @@
 // The home directory of a cluster that only records its inputs.
-import { type ChartFilesRequest, digestOf } from '../../lab/inspections/charts'
-import type { Input } from '../../lab/runs/run'
+import { type ChartFilesRequest, digestOf } from '#engine/lab/inspections/charts'
+import type { Input } from '#engine/lab/runs/run'
 
 export type FileRequest =
   Extract<ChartFilesRequest, { kind: 'fileText' | 'changedFiles' }> | { readonly kind: 'files' }

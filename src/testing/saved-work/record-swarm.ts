@@ -1,7 +1,7 @@
 // A teacher's two browsers, one of them with two windows, keep one file current under random faults.
 import { expect, vi } from 'vitest'
-import { openRules } from '../../lessons/exam/class-rules'
-import { type Random, randomStream } from '../../sim/random'
+import { type Random, randomStream } from '#engine/sim/random'
+import { openRules } from '#teaching/lessons/exam/class-rules'
 import { ClassRecord } from '../../ui/app/class/record/class-record'
 import { type Entry, presentOn, type RecordFile } from '../../ui/app/class/record/entries'
 import { contentHashOf, RecordBackup } from '../../ui/app/class/record/record-backup'

@@ -114,7 +114,7 @@ it.each([
     'a command that overwrites what was typed meanwhile',
     runStudentSwarm,
     () =>
-      replace('../../std/merge-edits', {
+      replace('../../engine/std/merge-edits', {
         mergeEdits: (_original: string, _user: string, command: string) => command,
       }),
   ],

@@ -1,8 +1,8 @@
 // What a student does to files during one page load: in the editor and Details, by commands,
 // in examples and in a lesson's step.
 import { expect } from 'vitest'
-import type { LabCommand } from '../../lab/commands/commands'
-import type { TextChange } from '../../std/merge-edits'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import type { TextChange } from '#engine/std/merge-edits'
 import type { Tab } from '../../ui/editor/tabs/tab-storage'
 import type { TabsSnapshot } from '../../ui/session/owners/features'
 import type { Page } from '../../ui/session/owners/page'

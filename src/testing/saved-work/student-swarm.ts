@@ -1,6 +1,6 @@
 // A student works in two browser tabs, under random faults. Each piece of work has a unique mark.
 import { expect, vi } from 'vitest'
-import { type Random, randomStream } from '../../sim/random'
+import { type Random, randomStream } from '#engine/sim/random'
 import { LocksFixture } from '../../ui/session/runs/locks-fixture'
 import { pick } from '../swarm/faults'
 import { FaultyBrowser } from './faulty-browser'

@@ -1,8 +1,8 @@
 // Plain manifests of an app with a database, which use nothing of Kubarium's own, are alive.
 import { beforeAll, describe, expect, it } from 'vitest'
-import { PODS } from '../../api/resources'
-import { formatDiagnosis } from '../../lab/diagnosis/text'
-import { seconds } from '../../sim/time'
+import { PODS } from '#engine/api/resources'
+import { formatDiagnosis } from '#engine/lab/diagnosis/text'
+import { seconds } from '#engine/sim/time'
 import { fixAll } from '../fixtures/fix-all'
 import { typistAt } from '../workstation/typist'
 import { scenario } from './scenario'

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import type { Status } from '../../api/generated/meta-v1'
-import { resourcePath } from '../../api/object'
+import type { Status } from '#engine/api/generated/meta-v1'
+import { resourcePath } from '#engine/api/object'
 import {
   CLUSTERROLEBINDINGS,
   CLUSTERROLES,
@@ -8,8 +8,8 @@ import {
   EVENTS,
   NODES,
   PODS,
-} from '../../api/resources'
-import { seconds } from '../../sim/time'
+} from '#engine/api/resources'
+import { seconds } from '#engine/sim/time'
 import { webDeployment } from './manifest'
 import { type Scenario, scenario } from './scenario'
 

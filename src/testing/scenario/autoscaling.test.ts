@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { EVENTS, HORIZONTALPODAUTOSCALERS, NODES, PODS } from '../../api/resources'
-import { minutes } from '../../sim/time'
+import { EVENTS, HORIZONTALPODAUTOSCALERS, NODES, PODS } from '#engine/api/resources'
+import { minutes } from '#engine/sim/time'
 import { workstationAt } from '../workstation/workstation'
 import { scenario } from './scenario'
 

@@ -1,11 +1,11 @@
 // Stand-ins with the behavior annotation, under load.
 
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
-import { PODS } from '../../api/resources'
-import { RequestTrace } from '../../node/network/request-trace'
-import { randomStream } from '../../sim/random'
-import { minutes, seconds } from '../../sim/time'
-import { visitRetriesMax } from '../../userland/net/visit'
+import { PODS } from '#engine/api/resources'
+import { RequestTrace } from '#engine/node/network/request-trace'
+import { randomStream } from '#engine/sim/random'
+import { minutes, seconds } from '#engine/sim/time'
+import { visitRetriesMax } from '#engine/userland/net/visit'
 import { workstationAt } from '../workstation/workstation'
 import { type Scenario, scenario } from './scenario'
 

@@ -1,9 +1,9 @@
 // Each static pod of the control plane is broken in ordinary ways, and repaired, on one master and on three.
 
 import { beforeAll, describe, expect, it } from 'vitest'
-import { entryOf, machineId } from '../../lab/diagnosis/diagnosis'
-import { longText, problemsOf } from '../../lab/diagnosis/text'
-import { minutes, seconds } from '../../sim/time'
+import { entryOf, machineId } from '#engine/lab/diagnosis/diagnosis'
+import { longText, problemsOf } from '#engine/lab/diagnosis/text'
+import { minutes, seconds } from '#engine/sim/time'
 import { sampleOf } from '../../tools/test-run/landing'
 import { workstationAt } from '../workstation/workstation'
 import { type Scenario, scenario } from './scenario'

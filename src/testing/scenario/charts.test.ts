@@ -1,7 +1,7 @@
 // Workloads with the same shape as those of popular Helm charts.
 import { describe, expect, it } from 'vitest'
-import { DEPLOYMENTS, NAMESPACES, PODS } from '../../api/resources'
-import { seconds } from '../../sim/time'
+import { DEPLOYMENTS, NAMESPACES, PODS } from '#engine/api/resources'
+import { seconds } from '#engine/sim/time'
 import { webhookConfiguration, webhookFor } from '../fixtures/admission-webhooks'
 import { workstationAt } from '../workstation/workstation'
 import { scenario } from './scenario'

@@ -1,7 +1,7 @@
 // The causes that the diagnosis finds in the calls of a pod's own programs.
 import { beforeAll, expect, it } from 'vitest'
-import { formatDiagnosis } from '../../lab/diagnosis/text'
-import { seconds } from '../../sim/time'
+import { formatDiagnosis } from '#engine/lab/diagnosis/text'
+import { seconds } from '#engine/sim/time'
 import { typistAt } from '../workstation/typist'
 import { scenario } from './scenario'
 

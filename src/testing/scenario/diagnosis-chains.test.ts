@@ -1,7 +1,7 @@
 // Causes that begin elsewhere than their symptom: in a volume, a unit, a name or the pod network.
 import { describe, expect, it } from 'vitest'
-import { specFromFlags } from '../../hosts/server/cluster-flags'
-import { formatDiagnosis } from '../../lab/diagnosis/text'
+import { formatDiagnosis } from '#engine/lab/diagnosis/text'
+import { specFromFlags } from '#hosts/command/cluster-flags'
 import { typistAt } from '../workstation/typist'
 import { scenario } from './scenario'
 

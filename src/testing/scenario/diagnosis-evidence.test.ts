@@ -1,7 +1,7 @@
 // The causes that the diagnosis finds in calls, logs and probes, and states that last only a moment.
 import { beforeAll, expect, it } from 'vitest'
-import { formatDiagnosis } from '../../lab/diagnosis/text'
-import { type Micros, millis, minutes } from '../../sim/time'
+import { formatDiagnosis } from '#engine/lab/diagnosis/text'
+import { type Micros, millis, minutes } from '#engine/sim/time'
 import { typistAt } from '../workstation/typist'
 import { scenario } from './scenario'
 

@@ -1,9 +1,9 @@
 // The mistakes that a manifest alone shows, on their lines in the editor, and the lines that resemble them.
 import { beforeAll, expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
-import { formatDiagnosis } from '../../lab/diagnosis/text'
-import { parseManifest } from '../../manifest/parse/parse-manifest'
-import { seconds } from '../../sim/time'
+import { formatDiagnosis } from '#engine/lab/diagnosis/text'
+import { seconds } from '#engine/sim/time'
+import { parseManifest } from '#manifest/parse/parse-manifest'
 import { readDrafts } from '../../ui/editor/drafts/read-drafts'
 import { lineNotes } from '../../ui/editor/notes/line-notes'
 import { typistAt } from '../workstation/typist'

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { formatDiagnosis } from '../../lab/diagnosis/text'
-import { hopText } from '../../lab/traffic/hop-text'
-import { failedHopsOf } from '../../lab/traffic/hops'
-import { seconds } from '../../sim/time'
+import { formatDiagnosis } from '#engine/lab/diagnosis/text'
+import { hopText } from '#engine/lab/traffic/hop-text'
+import { failedHopsOf } from '#engine/lab/traffic/hops'
+import { seconds } from '#engine/sim/time'
 import { typistAt } from '../workstation/typist'
 import { scenario } from './scenario'
 

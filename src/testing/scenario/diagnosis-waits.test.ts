@@ -1,7 +1,7 @@
 // Waits that would last for ever, and the objects that are in each other's way.
 import { describe, expect, it } from 'vitest'
-import { specFromFlags } from '../../hosts/server/cluster-flags'
-import { formatDiagnosis } from '../../lab/diagnosis/text'
+import { formatDiagnosis } from '#engine/lab/diagnosis/text'
+import { specFromFlags } from '#hosts/command/cluster-flags'
 import { typistAt } from '../workstation/typist'
 import { scenario } from './scenario'
 

@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest'
-import { parseEncryptionConfiguration } from '../../cluster/control-plane/encryption-configuration'
-import { keysFor } from '../../control-plane/apiserver/storage/transformers'
-import { seconds } from '../../sim/time'
+import { parseEncryptionConfiguration } from '#engine/cluster/control-plane/encryption-configuration'
+import { keysFor } from '#engine/control-plane/apiserver/storage/transformers'
+import { seconds } from '#engine/sim/time'
 import { workstationAt } from '../workstation/workstation'
 import { scenario } from './scenario'
 

@@ -1,8 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { CONFIGMAPS } from '../../api/resources'
-import { backupLines, etcdctlLine as etcdctl, restoreLines } from '../../lab/commands/etcd-commands'
-import type { ClusterSpec } from '../../lab/spec/spec'
-import { seconds } from '../../sim/time'
+import { CONFIGMAPS } from '#engine/api/resources'
+import {
+  backupLines,
+  etcdctlLine as etcdctl,
+  restoreLines,
+} from '#engine/lab/commands/etcd-commands'
+import type { ClusterSpec } from '#engine/lab/spec/spec'
+import { seconds } from '#engine/sim/time'
 import { workstationAt } from '../workstation/workstation'
 import { scenario } from './scenario'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { minutes, seconds } from '../../sim/time'
+import { minutes, seconds } from '#engine/sim/time'
 import { typistAt } from '../workstation/typist'
 import { scenario } from './scenario'
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import type { Pod } from '../../api/generated/core-v1'
-import { NODES, PODS } from '../../api/resources'
-import { etcdctlLine } from '../../lab/commands/etcd-commands'
-import { minutes, seconds } from '../../sim/time'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { NODES, PODS } from '#engine/api/resources'
+import { etcdctlLine } from '#engine/lab/commands/etcd-commands'
+import { minutes, seconds } from '#engine/sim/time'
 import { workstationAt } from '../workstation/workstation'
 import { type Scenario, scenario } from './scenario'
 

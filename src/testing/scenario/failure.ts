@@ -1,5 +1,5 @@
-import type { LabCommand } from '../../lab/commands/commands'
-import type { ClusterSpec } from '../../lab/spec/spec'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import type { ClusterSpec } from '#engine/lab/spec/spec'
 
 /**
  * An action on the cluster and its virtual time. The steps and the cluster spec are enough to

@@ -1,6 +1,6 @@
 // What journals and logs show after a machine's faults. The tests share one cluster, and each repairs it.
 import { beforeAll, expect, it } from 'vitest'
-import { seconds } from '../../sim/time'
+import { seconds } from '#engine/sim/time'
 import { workstationAt } from '../workstation/workstation'
 import { scenario } from './scenario'
 

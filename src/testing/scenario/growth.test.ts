@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { defaultSpec } from '../../lab/spec/spec'
-import { seconds } from '../../sim/time'
+import { defaultSpec } from '#engine/lab/spec/spec'
+import { seconds } from '#engine/sim/time'
 import { createCluster } from '../fixtures/create-cluster'
 
 /**

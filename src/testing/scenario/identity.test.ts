@@ -1,7 +1,7 @@
 // Credentials from end to end, as a user types them. The tests share one cluster, in order.
 import { expect, it, vi } from 'vitest'
-import { PrivateKey } from '../../api/pki/private-key'
-import { PODS } from '../../api/resources'
+import { PrivateKey } from '#engine/api/pki/private-key'
+import { PODS } from '#engine/api/resources'
 import { workstationAt } from '../workstation/workstation'
 import { scenario } from './scenario'
 

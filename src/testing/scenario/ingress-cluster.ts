@@ -1,7 +1,7 @@
 import { beforeAll } from 'vitest'
-import { isReady } from '../../api/machinery/conditions'
-import { GATEWAYCLASSES, GATEWAYS, PODS } from '../../api/resources'
-import { minutes } from '../../sim/time'
+import { isReady } from '#engine/api/machinery/conditions'
+import { GATEWAYCLASSES, GATEWAYS, PODS } from '#engine/api/resources'
+import { minutes } from '#engine/sim/time'
 import { workstationAt } from '../workstation/workstation'
 import { type Scenario, scenario } from './scenario'
 

@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { GATEWAYS, INGRESSES, PODS } from '../../api/resources'
-import { ingressAddress } from '../../cluster/add-ons/ingress-nginx'
-import type { TrafficResponse } from '../../lab/commands/commands'
-import { hopText } from '../../lab/traffic/hop-text'
-import { minutes, seconds } from '../../sim/time'
+import { GATEWAYS, INGRESSES, PODS } from '#engine/api/resources'
+import { ingressAddress } from '#engine/cluster/add-ons/ingress-nginx'
+import type { TrafficResponse } from '#engine/lab/commands/commands'
+import { hopText } from '#engine/lab/traffic/hop-text'
+import { minutes, seconds } from '#engine/sim/time'
 import { type Scenario, scenario } from './scenario'
 
 const echo = (name: string) => `

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { EVENTS } from '../../api/resources'
-import type { WireRequest } from '../../client/wire'
-import { seconds } from '../../sim/time'
+import { EVENTS } from '#engine/api/resources'
+import type { WireRequest } from '#engine/client/wire'
+import { seconds } from '#engine/sim/time'
 import { scenario } from './scenario'
 
 it('workers join after the control plane is up, and no object is created twice', () => {

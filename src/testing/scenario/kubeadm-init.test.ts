@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest'
-import { createNarration } from '../../cluster/create-narration'
-import { ApiProbe } from '../../cluster/observe/api-probe'
+import { createNarration } from '#engine/cluster/create-narration'
+import { ApiProbe } from '#engine/cluster/observe/api-probe'
 import { typistAt } from '../workstation/typist'
 import { scenario } from './scenario'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { PODS } from '../../api/resources'
-import { createNarration } from '../../cluster/create-narration'
-import { seconds } from '../../sim/time'
+import { PODS } from '#engine/api/resources'
+import { createNarration } from '#engine/cluster/create-narration'
+import { seconds } from '#engine/sim/time'
 import { typistAt } from '../workstation/typist'
 import { scenario } from './scenario'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { NODES, PODS } from '../../api/resources'
-import { minutes, seconds } from '../../sim/time'
+import { NODES, PODS } from '#engine/api/resources'
+import { minutes, seconds } from '#engine/sim/time'
 import { webDeployment } from './manifest'
 import { availablePods, nodeIsReady, nodeOf, podsOf } from './queries'
 import { type Scenario, scenario } from './scenario'

@@ -1,6 +1,6 @@
 // Specs with listed nodes, in the shapes of real clusters.
-import { parseSpec } from '../../lab/spec/parse-spec'
-import type { ClusterSpec, ListedNode } from '../../lab/spec/spec'
+import { parseSpec } from '#engine/lab/spec/parse-spec'
+import type { ClusterSpec, ListedNode } from '#engine/lab/spec/spec'
 
 /** A Linux worker with 4 cores and 8 GiB, all allocatable. `more.labels` adds to its labels. */
 export function listed(name: string, more: Partial<ListedNode> = {}): ListedNode {

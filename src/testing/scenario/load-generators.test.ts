@@ -1,6 +1,6 @@
 // The messages and exit codes are those of Debian's ab and hey, and of fortio's source.
 import { beforeAll, describe, expect, it } from 'vitest'
-import { seconds } from '../../sim/time'
+import { seconds } from '#engine/sim/time'
 import { Learner } from '../gallery/learner'
 import { webDeployment } from './manifest'
 

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import type { ApiResponse } from '../../client/request'
-import { minutes, seconds } from '../../sim/time'
+import type { ApiResponse } from '#engine/client/request'
+import { minutes, seconds } from '#engine/sim/time'
 import { nodeIsReady } from './queries'
 import { type Scenario, scenario } from './scenario'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { CONFIGMAPS, PODS } from '../../api/resources'
-import { seconds } from '../../sim/time'
+import { CONFIGMAPS, PODS } from '#engine/api/resources'
+import { seconds } from '#engine/sim/time'
 import { ingressCluster } from './ingress-cluster'
 
 const dropped = 'kubarium: dropped a request that servers forward in a loop'

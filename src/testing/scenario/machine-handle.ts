@@ -1,5 +1,5 @@
-import type { LabCommand } from '../../lab/commands/commands'
-import type { MachineState } from '../../lab/state'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import type { MachineState } from '#engine/lab/state'
 
 /** Performs lab commands on one machine of a scenario. */
 export class MachineHandle {

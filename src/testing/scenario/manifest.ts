@@ -1,5 +1,5 @@
 import { parseAllDocuments } from 'yaml'
-import type { KubeObject } from '../../api/object'
+import type { KubeObject } from '#engine/api/object'
 
 /**
  * Returns the objects of a manifest, which is YAML with one or more documents, or already parsed

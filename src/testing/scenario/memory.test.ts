@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
-import { minutes } from '../../sim/time'
+import { minutes } from '#engine/sim/time'
 import { scenario } from './scenario'
 
 const rounds = 16

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { LabCommand } from '../../lab/commands/commands'
-import type { LabState } from '../../lab/state'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import type { LabState } from '#engine/lab/state'
 import {
   cutCommands,
   restoreCutsCommands,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { seconds } from '../../sim/time'
+import { seconds } from '#engine/sim/time'
 import { workstationAt } from '../workstation/workstation'
 import { scenario } from './scenario'
 

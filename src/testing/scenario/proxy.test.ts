@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { ApiResponse } from '../../client/request'
-import { defaultSpec } from '../../lab/spec/spec'
-import { minutes, seconds } from '../../sim/time'
+import type { ApiResponse } from '#engine/client/request'
+import { defaultSpec } from '#engine/lab/spec/spec'
+import { minutes, seconds } from '#engine/sim/time'
 import { createCluster } from '../fixtures/create-cluster'
 
 const pods = '/api/v1/namespaces/default/pods'

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { Pod } from '../../api/generated/core-v1'
-import { isReady } from '../../api/machinery/conditions'
-import { PODS } from '../../api/resources'
-import { seconds } from '../../sim/time'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { isReady } from '#engine/api/machinery/conditions'
+import { PODS } from '#engine/api/resources'
+import { seconds } from '#engine/sim/time'
 import { typistAt } from '../workstation/typist'
 import { scenario } from './scenario'
 

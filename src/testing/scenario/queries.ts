@@ -1,8 +1,8 @@
-import type { Deployment } from '../../api/generated/apps-v1'
-import type { Pod } from '../../api/generated/core-v1'
-import { isReady } from '../../api/machinery/conditions'
-import { serviceNameLabel } from '../../api/machinery/endpoint-slice'
-import { ENDPOINTSLICES, NODES, PODS } from '../../api/resources'
+import type { Deployment } from '#engine/api/generated/apps-v1'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { isReady } from '#engine/api/machinery/conditions'
+import { serviceNameLabel } from '#engine/api/networking/endpoint-slice'
+import { ENDPOINTSLICES, NODES, PODS } from '#engine/api/resources'
 import type { Scenario } from './scenario'
 
 /** Whether a pod can be a Service endpoint: it is Ready and not terminating. */

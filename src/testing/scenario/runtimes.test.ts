@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import type { Event, Node, Pod } from '../../api/generated/core-v1'
-import type { KubeObject } from '../../api/object'
-import { type RuntimeName, runtimeNames } from '../../lab/spec/spec'
-import type { Containerd } from '../../node/runtime/containerd'
-import { runtimeKinds, runtimeProcess } from '../../node/runtime/runtime-kind'
-import { seconds } from '../../sim/time'
+import type { Event, Node, Pod } from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
+import { type RuntimeName, runtimeNames } from '#engine/lab/spec/spec'
+import type { Containerd } from '#engine/node/runtime/containerd'
+import { runtimeKinds, runtimeProcess } from '#engine/node/runtime/runtime-kind'
+import { seconds } from '#engine/sim/time'
 import { type Scenario, scenario } from './scenario'
 
 /**

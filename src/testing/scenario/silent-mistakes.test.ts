@@ -1,8 +1,8 @@
 // Mistakes that leave every object healthy, and writes that never became an object.
 import { describe, expect, it } from 'vitest'
-import type { HTTPRoute } from '../../api/generated/gateway-v1'
-import { httpRouteRemark } from '../../explain/diagnosis/network/route-remarks'
-import { formatDiagnosis } from '../../lab/diagnosis/text'
+import type { HTTPRoute } from '#engine/api/generated/gateway-v1'
+import { httpRouteRemark } from '#engine/explain/diagnosis/network/route-remarks'
+import { formatDiagnosis } from '#engine/lab/diagnosis/text'
 import { workstationAt } from '../workstation/workstation'
 import { scenario } from './scenario'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import type { Pod, Service } from '../../api/generated/core-v1'
-import { type ClusterSpec, defaultSpec } from '../../lab/spec/spec'
-import { millis, seconds } from '../../sim/time'
+import type { Pod, Service } from '#engine/api/generated/core-v1'
+import { type ClusterSpec, defaultSpec } from '#engine/lab/spec/spec'
+import { millis, seconds } from '#engine/sim/time'
 import { createCluster } from '../fixtures/create-cluster'
 
 /**

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { seconds } from '../../sim/time'
+import { seconds } from '#engine/sim/time'
 import { podsOf } from './queries'
 import { type Scenario, scenario } from './scenario'
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { createNarration } from '../../cluster/create-narration'
-import { MachineStateCache } from '../../cluster/observe/machine-state-cache'
-import { seconds } from '../../sim/time'
+import { createNarration } from '#engine/cluster/create-narration'
+import { MachineStateCache } from '#engine/cluster/observe/machine-state-cache'
+import { seconds } from '#engine/sim/time'
 import { typistAt } from '../workstation/typist'
 import { scenario } from './scenario'
 

@@ -1,8 +1,8 @@
-import { type KubeObject, type ResourceRef, resourcePath } from '../../api/object'
-import type { ObjectList } from '../../client/api-client'
-import { type ChangeHandler, Reflector } from '../../client/reflector'
-import type { ApiRequest, WatchEvent } from '../../client/request'
-import type { Outside } from '../../cluster/outside'
+import { type KubeObject, type ResourceRef, resourcePath } from '#engine/api/object'
+import type { ObjectList } from '#engine/client/api-client'
+import { type ChangeHandler, Reflector } from '#engine/client/reflector'
+import type { ApiRequest, WatchEvent } from '#engine/client/request'
+import type { Outside } from '#engine/cluster/outside'
 
 /** How long a view waits before it retries a failed list or watch, in microseconds. */
 const retryMicros = 500_000

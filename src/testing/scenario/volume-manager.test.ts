@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { Pod } from '../../api/generated/core-v1'
-import { EVENTS, NODES, PODS } from '../../api/resources'
-import { minutes, seconds } from '../../sim/time'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { EVENTS, NODES, PODS } from '#engine/api/resources'
+import { minutes, seconds } from '#engine/sim/time'
 import { typistAt } from '../workstation/typist'
 import { scenario } from './scenario'
 

@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, it } from 'vitest'
-import type { MutatingWebhook } from '../../api/generated/admissionregistration-v1'
-import { DEPLOYMENTS, EVENTS, PODS, VALIDATINGWEBHOOKCONFIGURATIONS } from '../../api/resources'
-import { needsRun } from '../../client/needs-run'
-import { minutes, seconds } from '../../sim/time'
+import type { MutatingWebhook } from '#engine/api/generated/admissionregistration-v1'
+import { DEPLOYMENTS, EVENTS, PODS, VALIDATINGWEBHOOKCONFIGURATIONS } from '#engine/api/resources'
+import { needsRun } from '#engine/client/needs-run'
+import { minutes, seconds } from '#engine/sim/time'
 import {
   deployWebhookServer,
   isServerReady,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { isReady } from '../../api/machinery/conditions'
-import { DEPLOYMENTS, NODES, PODS, REPLICASETS } from '../../api/resources'
-import { minutes, seconds } from '../../sim/time'
+import { isReady } from '#engine/api/machinery/conditions'
+import { DEPLOYMENTS, NODES, PODS, REPLICASETS } from '#engine/api/resources'
+import { minutes, seconds } from '#engine/sim/time'
 import { webDeployment } from './manifest'
 import {
   availablePods,

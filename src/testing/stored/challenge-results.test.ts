@@ -1,9 +1,9 @@
 // KUBARIUM_ALL_CHALLENGES=1 plays every challenge, and KUBARIUM_SEED picks the other seed.
 import { expect, it } from 'vitest'
-import type { Pod } from '../../api/generated/core-v1'
-import { courses } from '../../lessons/catalog'
-import { solutionMoves } from '../../lessons/format/moves'
-import { planMoves } from '../../lessons/play/commands'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { courses } from '#teaching/lessons/catalog'
+import { solutionMoves } from '#teaching/lessons/format/moves'
+import { planMoves } from '#teaching/lessons/play/commands'
 import { checkWithSeed, recordAttempt } from './other-engine'
 import { parseValidLesson } from './student'
 import type { User } from './user'

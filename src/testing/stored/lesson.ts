@@ -1,7 +1,7 @@
 // A lesson that uses every kind of input. The files in `testdata` are recordings of it, so extend
 // it only together with a new format, and keep `outcomeFacts` and `historyFacts` true for the old
 // recordings.
-import type { Pod, Service } from '../../api/generated/core-v1'
+import type { Pod, Service } from '#engine/api/generated/core-v1'
 import type { User } from './user'
 
 const manifests = `apiVersion: v1

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import type { RecordedRun } from '../../lab/runs/run'
-import { beginStep } from '../../lessons/play/step'
-import type { ResultRun } from '../../lessons/results/result-file'
+import type { RecordedRun } from '#engine/lab/runs/run'
+import { beginStep } from '#teaching/lessons/play/step'
+import type { ResultRun } from '#teaching/lessons/results/result-file'
 import { checkWithSeed, recordAttempt } from './other-engine'
 import { parseValidLesson } from './student'
 

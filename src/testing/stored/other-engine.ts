@@ -1,13 +1,14 @@
 // Records a learner's run, and verifies it as if the engine had changed. Another seed stands in for the
 // change: it draws other names, addresses, nodes and leaders, at other times.
-import { Engine } from '../../hosts/engine/engine'
-import { startEngine } from '../../hosts/server/lesson-check'
-import type { Lesson } from '../../lessons/format/lesson'
-import { revisionOf } from '../../lessons/format/revision'
-import { playStart, specForStart } from '../../lessons/play/start'
-import { beginStep } from '../../lessons/play/step'
-import { type ResultRun, serializeResult } from '../../lessons/results/result-file'
-import { checkFile, type ResultRow, resultRows } from '../../lessons/results/result-rows'
+
+import { startEngine } from '#hosts/command/lesson-check'
+import { Engine } from '#hosts/worker/engine'
+import type { Lesson } from '#teaching/lessons/format/lesson'
+import { revisionOf } from '#teaching/lessons/format/revision'
+import { playStart, specForStart } from '#teaching/lessons/play/start'
+import { beginStep } from '#teaching/lessons/play/step'
+import { type ResultRun, serializeResult } from '#teaching/lessons/results/result-file'
+import { checkFile, type ResultRow, resultRows } from '#teaching/lessons/results/result-rows'
 import { User } from './user'
 
 /** Plays the lesson's `Start`, begins its first step, and lets the learner `act`. */

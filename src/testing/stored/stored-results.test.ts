@@ -3,14 +3,14 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { checkResultFiles } from '../../hosts/server/lesson-check'
-import { findLesson } from '../../lessons/catalog'
-import { revisionOf } from '../../lessons/format/revision'
-import * as revisions from '../../lessons/revisions'
+import { checkResultFiles } from '#hosts/command/lesson-check'
+import { findLesson } from '#teaching/lessons/catalog'
+import { revisionOf } from '#teaching/lessons/format/revision'
+import * as revisions from '#teaching/lessons/revisions'
 import { checkText } from './other-engine'
 import { parseValidLesson, sampleLesson } from './student'
 
-vi.mock('../../lessons/revisions', { spy: true })
+vi.mock('#teaching/lessons/revisions', { spy: true })
 
 const directory = path.join(import.meta.dirname, 'testdata/0.1.0')
 const read = (name: string) => fs.readFileSync(path.join(directory, name), 'utf8')

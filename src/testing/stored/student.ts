@@ -1,14 +1,14 @@
 // Plays the sample lesson as a student would, for the tests of results.
 import fs from 'node:fs'
 import path from 'node:path'
-import { Engine } from '../../hosts/engine/engine'
-import type { LabCommand } from '../../lab/commands/commands'
-import type { RunFile } from '../../lab/runs/run-file'
-import type { Lesson } from '../../lessons/format/lesson'
-import { parseLesson } from '../../lessons/format/parse-lesson'
-import { playToStep } from '../../lessons/play/play-to-step'
-import { originOf, specForStart } from '../../lessons/play/start'
-import { checksOf } from '../../lessons/play/step'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import type { RunFile } from '#engine/lab/runs/run-file'
+import { Engine } from '#hosts/worker/engine'
+import type { Lesson } from '#teaching/lessons/format/lesson'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
+import { playToStep } from '#teaching/lessons/play/play-to-step'
+import { originOf, specForStart } from '#teaching/lessons/play/start'
+import { checksOf } from '#teaching/lessons/play/step'
 
 export const sampleLessonPath = path.join(import.meta.dirname, 'testdata/lesson-1.md')
 export const sampleLessonText = fs.readFileSync(sampleLessonPath, 'utf8')

@@ -1,9 +1,9 @@
-import type { Connection } from '../../client/connection'
-import type { ApiRequest } from '../../client/request'
-import type { Engine } from '../../hosts/engine/engine'
-import type { LabCommand } from '../../lab/commands/commands'
-import { shellPath } from '../../lab/lab'
-import { bytesOf } from '../../std/bytes'
+import type { Connection } from '#engine/client/connection'
+import type { ApiRequest } from '#engine/client/request'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import { shellPath } from '#engine/lab/lab'
+import { bytesOf } from '#engine/std/bytes'
+import type { Engine } from '#hosts/worker/engine'
 
 /** A simulated user, which acts on a paused session through the same inputs as the page. */
 export class User {

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { seconds } from '../../sim/time'
+import { seconds } from '#engine/sim/time'
 import { StoryRunner } from './story-runner'
 
 it('follows 1,000 pods in a few rows, and reads each step once', () => {

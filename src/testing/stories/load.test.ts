@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { createNarration } from '../../cluster/create-narration'
-import { isNews, textAt } from '../../lab/explanations/caption'
-import type { StoryAnchor } from '../../lab/explanations/story'
-import { type Micros, minutes, seconds } from '../../sim/time'
+import { createNarration } from '#engine/cluster/create-narration'
+import { isNews, textAt } from '#engine/lab/explanations/caption'
+import type { StoryAnchor } from '#engine/lab/explanations/story'
+import { type Micros, minutes, seconds } from '#engine/sim/time'
 import { workload } from '../captions/demo'
 import { StoryRunner } from './story-runner'
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { readyCondition } from '../../api/machinery/conditions'
-import { NODES, PODS, SERVICES } from '../../api/resources'
-import { createStories } from '../../cluster/create-stories'
-import { seconds } from '../../sim/time'
+import { readyCondition } from '#engine/api/machinery/conditions'
+import { NODES, PODS, SERVICES } from '#engine/api/resources'
+import { createStories } from '#engine/cluster/create-stories'
+import { seconds } from '#engine/sim/time'
 import { DemoRunner } from '../captions/demo-runner'
 import { workstationAt } from '../workstation/workstation'
 

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import type { StoryRow } from '../../lab/explanations/story'
-import { seconds } from '../../sim/time'
+import type { StoryRow } from '#engine/lab/explanations/story'
+import { seconds } from '#engine/sim/time'
 import { StoryRunner } from './story-runner'
 
 describe("a request's stages in Follow", () => {

@@ -1,10 +1,10 @@
 // Configured schedulers and device claims in a whole cluster. The tests share it, in order.
 
 import { describe, expect, it } from 'vitest'
-import { EVENTS, LEASES, PODS, RESOURCECLAIMS } from '../../api/resources'
-import { stepObject } from '../../client/causes'
-import { createNarration } from '../../cluster/create-narration'
-import { seconds } from '../../sim/time'
+import { EVENTS, LEASES, PODS, RESOURCECLAIMS } from '#engine/api/resources'
+import { stepObject } from '#engine/client/causes'
+import { createNarration } from '#engine/cluster/create-narration'
+import { seconds } from '#engine/sim/time'
 import { workstationAt } from '../workstation/workstation'
 import { StoryRunner } from './story-runner'
 

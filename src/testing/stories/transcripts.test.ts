@@ -2,8 +2,8 @@
 // them again with KUBARIUM_RECORD=1, and read every sentence that changed.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import type { Pod } from '../../api/generated/core-v1'
-import { minutes, seconds } from '../../sim/time'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { minutes, seconds } from '#engine/sim/time'
 import { StoryRunner } from './story-runner'
 
 const scripts: { readonly [name: string]: (runner: StoryRunner) => void } = {

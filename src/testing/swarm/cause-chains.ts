@@ -1,16 +1,16 @@
 // One seeded run of concurrent rollouts and faults, after which every pod's chain of causes is
 // checked. What should have caused a replacement is derived from the lost pod, not from the record.
-import type { Pod } from '../../api/generated/core-v1'
-import { findCondition } from '../../api/machinery/conditions'
-import { type ResourceRef, resourcePath } from '../../api/object'
-import { PODS } from '../../api/resources'
-import { writeOf } from '../../client/causes'
-import type { ApiRequest } from '../../client/request'
-import { chainTo } from '../../explain/stories/chain'
-import type { LabCommand } from '../../lab/commands/commands'
-import type { CauseStep, StepId } from '../../sim/causes'
-import { type Random, randomStream } from '../../sim/random'
-import { millis, seconds } from '../../sim/time'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { findCondition } from '#engine/api/machinery/conditions'
+import { type ResourceRef, resourcePath } from '#engine/api/object'
+import { PODS } from '#engine/api/resources'
+import { writeOf } from '#engine/client/causes'
+import type { ApiRequest } from '#engine/client/request'
+import { chainTo } from '#engine/explain/stories/chain'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import type { CauseStep, StepId } from '#engine/sim/causes'
+import { type Random, randomStream } from '#engine/sim/random'
+import { millis, seconds } from '#engine/sim/time'
 import { type Scenario, scenario } from '../scenario/scenario'
 import {
   preemptor,

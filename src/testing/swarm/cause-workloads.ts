@@ -1,5 +1,5 @@
 // The workloads of `cause-chains.ts`: one of each kind that rolls out, and one that only faults change.
-import { apiVersionOf, type KubeObject, type ResourceRef } from '../../api/object'
+import { apiVersionOf, type KubeObject, type ResourceRef } from '#engine/api/object'
 import {
   CRONJOBS,
   DAEMONSETS,
@@ -7,7 +7,7 @@ import {
   JOBS,
   REPLICATIONCONTROLLERS,
   STATEFULSETS,
-} from '../../api/resources'
+} from '#engine/api/resources'
 
 interface Workload {
   readonly ref: ResourceRef

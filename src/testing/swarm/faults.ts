@@ -1,6 +1,6 @@
-import type { LabCommand } from '../../lab/commands/commands'
-import type { Random } from '../../sim/random'
-import { type Micros, millis, seconds } from '../../sim/time'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import type { Random } from '#engine/sim/random'
+import { type Micros, millis, seconds } from '#engine/sim/time'
 import { observerName } from '../checkers/observer'
 import type { Scenario } from '../scenario/scenario'
 

@@ -1,5 +1,5 @@
 // `npm run swarm`: runs a range of swarm seeds, and prints failures and the counts of rare events.
-import { statementKinds } from '../../explain/statements/statement'
+import { statementKinds } from '#engine/explain/statements/statement'
 import { additionEvents, playSequence } from '../additions/play-sequence'
 import {
   cloudRareEvents,

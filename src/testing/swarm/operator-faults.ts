@@ -1,7 +1,7 @@
 // Mistakes and settings of an operator, typed over ssh.
-import type { TypedLineResult } from '../../lab/commands/commands'
-import type { Future } from '../../sim/task'
-import { seconds } from '../../sim/time'
+import type { TypedLineResult } from '#engine/lab/commands/commands'
+import type { Future } from '#engine/sim/task'
+import { seconds } from '#engine/sim/time'
 import type { InvariantReporter } from '../checkers/reporter'
 import type { Scenario } from '../scenario/scenario'
 import { anyMaster, anyNode, type Fault } from './faults'

@@ -8,14 +8,14 @@ import {
   PODS,
   REPLICASETS,
   SERVICES,
-} from '../../api/resources'
-import { masterNames } from '../../cluster/addresses'
-import { memberOn } from '../../cluster/etcd-members'
-import { EtcdClient } from '../../control-plane/etcd/client'
-import { exitPanic } from '../../control-plane/etcd/raft-driver'
-import { hopText } from '../../lab/traffic/hop-text'
-import { type Random, randomStream } from '../../sim/random'
-import { type Micros, millis, minutes, seconds } from '../../sim/time'
+} from '#engine/api/resources'
+import { masterNames } from '#engine/cluster/addresses'
+import { memberOn } from '#engine/cluster/etcd-members'
+import { EtcdClient } from '#engine/control-plane/etcd/client'
+import { exitPanic } from '#engine/control-plane/etcd/raft-driver'
+import { hopText } from '#engine/lab/traffic/hop-text'
+import { type Random, randomStream } from '#engine/sim/random'
+import { type Micros, millis, minutes, seconds } from '#engine/sim/time'
 import { prefixOf } from '../checkers/api-history'
 import { CloudEventCounter, cloudFindings } from '../checkers/cloud-rules'
 import { EtcdHistory } from '../checkers/etcd-history'

@@ -1,12 +1,12 @@
 // Writes each kind of fix into the manifest, applies that as a user would, and makes the fault by hand.
 import { expect, it, onTestFinished } from 'vitest'
 import { parseAllDocuments } from 'yaml'
-import type { KubeObject } from '../../api/object'
-import type { ClusterSpec } from '../../lab/spec/spec'
-import { withField } from '../../std/plain-object'
-import { editsOf, targetOf } from '../../what-if/fixes/changes'
-import type { ChangeKind, WeakSpot } from '../../what-if/report'
-import { startVisitors } from '../../what-if/trials/visits'
+import type { KubeObject } from '#engine/api/object'
+import type { ClusterSpec } from '#engine/lab/spec/spec'
+import { withField } from '#engine/std/plain-object'
+import { editsOf, targetOf } from '#teaching/what-if/fixes/changes'
+import type { ChangeKind, WeakSpot } from '#teaching/what-if/report'
+import { startVisitors } from '#teaching/what-if/trials/visits'
 import { reportOn, startEngine, tier, type } from './local-pool'
 
 const probe = 'readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2},'

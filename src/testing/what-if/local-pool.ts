@@ -1,16 +1,17 @@
 // Runs What if? in the test's own process.
-import { Engine } from '../../hosts/engine/engine'
-import { replyTo } from '../../hosts/engine/trial-engine'
-import type { RunHistory } from '../../lab/runs/run'
+
+import type { RunHistory } from '#engine/lab/runs/run'
 import {
   type ClusterSpec,
   defaultSpec,
   newClusterDefaults,
   withoutAddOns,
-} from '../../lab/spec/spec'
-import { Pool } from '../../what-if/pool'
-import type { Report } from '../../what-if/report'
-import { type ReportOptions, runReport } from '../../what-if/run-report'
+} from '#engine/lab/spec/spec'
+import { Engine } from '#hosts/worker/engine'
+import { replyTo } from '#hosts/worker/trial-engine'
+import { Pool } from '#teaching/what-if/pool'
+import type { Report } from '#teaching/what-if/report'
+import { type ReportOptions, runReport } from '#teaching/what-if/run-report'
 
 /** The options of a tier that visitors can reach. */
 export const exposed = { service: 'type: NodePort,' }

@@ -1,6 +1,6 @@
 // Verdicts that must depend neither on placement nor on the timing of visits.
 import { expect, it, onTestFinished } from 'vitest'
-import { titleOf } from '../../what-if/text/spot-text'
+import { titleOf } from '#teaching/what-if/text/spot-text'
 import { exposed, reportOn, small, startApp, tier } from './local-pool'
 
 const probe = 'readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2},'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { presets } from '../../lab/spec/presets'
-import { omissionsIn } from '../../what-if/text/report-text'
+import { presets } from '#engine/lab/spec/presets'
+import { omissionsIn } from '#teaching/what-if/text/report-text'
 import { exposed, reportOn, startApp, tier } from './local-pool'
 
 const minikube = presets.find(({ id }) => id === 'minikube')?.spec

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
-import { reportJson } from '../../hosts/server/what-if/json'
-import { adviceFor, proposeChanges } from '../../what-if/fixes/propose'
-import type { Finding, Report, Row, TestedWorkload } from '../../what-if/report'
-import { gridOf } from '../../what-if/text/grid'
-import { reportMarkdown } from '../../what-if/text/markdown'
-import { headline, omissionsIn, remainingText } from '../../what-if/text/report-text'
-import { spotText } from '../../what-if/text/spot-text'
-import { findWeakSpots } from '../../what-if/weak-spots'
+import { reportJson } from '#hosts/command/what-if/json'
+import { adviceFor, proposeChanges } from '#teaching/what-if/fixes/propose'
+import type { Finding, Report, Row, TestedWorkload } from '#teaching/what-if/report'
+import { gridOf } from '#teaching/what-if/text/grid'
+import { reportMarkdown } from '#teaching/what-if/text/markdown'
+import { headline, omissionsIn, remainingText } from '#teaching/what-if/text/report-text'
+import { spotText } from '#teaching/what-if/text/spot-text'
+import { findWeakSpots } from '#teaching/what-if/weak-spots'
 
 const names = ['web', 'db', 'grafana']
 const workloads = names.map(

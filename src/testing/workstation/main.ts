@@ -2,12 +2,12 @@
 // their output. `--workers N` sets the number of workers (default 1), and a line such as `@5s`
 // advances virtual time. `--preset`, `--allow-downloads` and `--mirror PREFIX=URL` are those of `serve`.
 
-import { specFromFlags } from '../../hosts/server/cluster-flags'
-import { parseArguments } from '../../hosts/server/command-line'
-import { readDescriptions } from '../../hosts/server/descriptions'
-import { downloadFlags, parseDownloadPolicy } from '../../hosts/server/download/flags'
-import { nodeDownloader } from '../../hosts/server/download/node-downloader'
-import { parseGoDuration } from '../../std/go-duration'
+import { parseGoDuration } from '#engine/std/go-duration'
+import { specFromFlags } from '#hosts/command/cluster-flags'
+import { parseArguments } from '#hosts/command/command-line'
+import { readDescriptions } from '#hosts/command/descriptions'
+import { downloadFlags, parseDownloadPolicy } from '#hosts/command/download/flags'
+import { nodeDownloader } from '#hosts/command/download/node-downloader'
 import { scenario } from '../scenario/scenario'
 import { typeWithDownloads } from './workstation'
 

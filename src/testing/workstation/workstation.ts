@@ -1,7 +1,7 @@
-import { type Downloader, refuseDownload } from '../../hosts/engine/download/downloader'
-import type { TypedLineResult } from '../../lab/commands/commands'
-import type { DownloadResult } from '../../lab/host/download'
-import { millis, seconds } from '../../sim/time'
+import type { TypedLineResult } from '#engine/lab/commands/commands'
+import type { DownloadResult } from '#engine/lab/host/download'
+import { millis, seconds } from '#engine/sim/time'
+import { type Downloader, refuseDownload } from '#hosts/worker/download/downloader'
 import { assertGapsRecorded } from '../checkers/gap-notices'
 import type { Scenario } from '../scenario/scenario'
 

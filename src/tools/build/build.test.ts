@@ -16,8 +16,8 @@ const pageEntries = [
   'vite.config.ts',
 ]
 const commandEntries = [
-  'src/hosts/server/main.ts',
-  'src/hosts/server/build-moments.ts',
+  'src/hosts/command/main.ts',
+  'src/hosts/command/build-moments.ts',
   'src/tools/build/command.config.ts',
 ]
 
@@ -50,10 +50,12 @@ it('rebuilds the manual for its code, and for each file that it shows', () => {
 
 it("plays an example from the users' pages, and shows authors its source", () => {
   const index = '[Use](use/page.md) [Teach](teach/page.md)'
-  const page = '[Pod](../../src/lessons/examples/topics/first-steps/03-pod.md)'
+  const page = '[Pod](../../src/teaching/lessons/examples/topics/first-steps/03-pod.md)'
   const { pages } = readManual((file) => Buffer.from(file === 'docs/README.md' ? index : page))
   expect(pages[1]?.html).toContain('href="../../index.html#example=pod"')
-  expect(pages[2]?.html).toContain('href="../src/lessons/examples/topics/first-steps/03-pod.html"')
+  expect(pages[2]?.html).toContain(
+    'href="../src/teaching/lessons/examples/topics/first-steps/03-pod.html"',
+  )
 })
 
 it("lets the manual's reader hide an animation", () => {

@@ -16,7 +16,7 @@ const builds = {
     output: 'dist/docs/index.html',
     config: 'src/tools/manual/manual.config.ts',
     sources:
-      /\.md$|^(docs\/|src\/tools\/|src\/(ui\/(manual|base\/theme)|lessons\/(search|format|terms))\/|package(-lock)?\.json$)/,
+      /\.md$|^(docs\/|src\/tools\/|src\/(ui\/(manual|base\/theme)|teaching\/lessons\/(search|format|terms))\/|package(-lock)?\.json$)/,
   },
   command: {
     output: 'bin/kubarium.mjs',

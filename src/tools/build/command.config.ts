@@ -19,8 +19,8 @@ export default defineConfig({
     rolldownOptions: {
       checks: { bundlerTimings: false },
       input: {
-        kubarium: 'src/hosts/server/main.ts',
-        'trial-thread': 'src/hosts/server/what-if/trial-thread.ts',
+        kubarium: 'src/hosts/command/main.ts',
+        'trial-thread': 'src/hosts/command/what-if/trial-thread.ts',
       },
       output: { entryFileNames: '[name].mjs', chunkFileNames: '[name].mjs' },
     },

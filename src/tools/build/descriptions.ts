@@ -71,7 +71,7 @@ function readTypes(file: string) {
 
 /** Returns the descriptions by definition name. */
 function allDescriptions() {
-  const schema = fs.readFileSync(path.join(root, 'src/api/data/schema.json'), 'utf8')
+  const schema = fs.readFileSync(path.join(root, 'src/engine/api/data/schema.json'), 'utf8')
   const { definitions } = JSON.parse(schema)
   const files = new Map()
   const result: Record<string, Descriptions> = {}

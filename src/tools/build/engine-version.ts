@@ -1,18 +1,17 @@
-// Computes the engine version: a hash of the deterministic sources and of the versions of their
+// Computes the engine version: a hash of `src/engine` and of the versions of their
 // dependencies. Only an engine with the same version replays a saved run exactly.
 import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
-import { deterministicDirectories } from '../checks/deterministic-directories.ts'
 import { listFiles, root, unbuiltPath } from '../project-files.ts'
 import { packages as described } from './descriptions.ts'
 
-const importPattern = /^(?:import|export|\}) .*from '(@[^/']+\/[^/']+|[^./'][^/']*)/gm
+const importPattern = /^(?:import|export|\}) .*from '(@[^/']+\/[^/']+|[^.#/'][^/']*)/gm
 /** Code, its data, and the files of Helm's built-in charts. */
 const sourcePattern = /\.(ts|js|jq|json)$|\/helm\/bundled\//
 
-const sourcesIn = (directory: string) =>
-  listFiles(directory).filter((file) => sourcePattern.test(file) && !unbuiltPath.test(file))
+const listEngineSources = () =>
+  listFiles('src/engine').filter((file) => sourcePattern.test(file) && !unbuiltPath.test(file))
 
 function engineVersion() {
   const hash = createHash('sha256')
@@ -21,13 +20,11 @@ function engineVersion() {
    * prints.
    */
   const packages = new Set(described)
-  for (const name of deterministicDirectories.toSorted()) {
-    for (const file of sourcesIn(`src/${name}`)) {
-      const text = fs.readFileSync(path.join(root, file), 'utf8').replaceAll('\r\n', '\n')
-      hash.update(file)
-      hash.update(text)
-      for (const [, found] of text.matchAll(importPattern)) packages.add(found!)
-    }
+  for (const file of listEngineSources()) {
+    const text = fs.readFileSync(path.join(root, file), 'utf8').replaceAll('\r\n', '\n')
+    hash.update(file)
+    hash.update(text)
+    for (const [, found] of text.matchAll(importPattern)) packages.add(found!)
   }
   const lock = JSON.parse(fs.readFileSync(path.join(root, 'package-lock.json'), 'utf8'))
   for (const name of [...packages].sort())

@@ -19,7 +19,7 @@ const exceptions = [
   '.requestPermission src/ui/app/class/record/record-backup.ts',
   '.queryPermission src/ui/app/class/record/record-backup.ts',
   '.createWritable src/ui/app/class/record/record-backup.ts',
-  'setImmediate src/hosts/engine/macrotasks.ts',
+  'setImmediate src/hosts/worker/macrotasks.ts',
   'requestIdleCallback src/ui/session/engine/load-schedule.ts',
 ]
 
@@ -68,7 +68,7 @@ it('the page calls no Web API that one of the oldest supported browsers lacks', 
     'URL.parse',
     'new CloseWatcher',
   ])
-  const uses = ['ui', 'site', 'lessons', 'hosts/engine']
+  const uses = ['ui', 'page-loader', 'teaching/lessons', 'hosts/worker']
     .flatMap((top) =>
       fs
         .readdirSync(path.join(root, 'src', top), { recursive: true, encoding: 'utf8' })

@@ -36,16 +36,16 @@ it.each([
   ["const é = '✓'; await import('../ui/b')", 'sim-imports'],
   ["type B = import('../ui/b').B", 'sim-imports'],
   ["import fs from 'node:fs'", 'node-only-in-server'],
-  ["import './c'", 'src/sim/c, which does not exist'],
+  ["import './c'", 'src/engine/sim/c, which does not exist'],
   ["import 'no-such-package'", 'which does not exist'],
 ])('rejects %s in a lower layer', (code, message) => {
-  expect(errorsOf({ 'src/sim/a.ts': code, 'src/ui/b.ts': '' })).toEqual([
+  expect(errorsOf({ 'src/engine/sim/a.ts': code, 'src/ui/b.ts': '' })).toEqual([
     expect.stringContaining(message),
   ])
 })
 
 it('lets a controller import only its own directory', () => {
-  const at = (file: string) => `src/control-plane/controllers/${file}.ts`
+  const at = (file: string) => `src/engine/control-plane/controllers/${file}.ts`
   const code = "import './plan'\nimport '../ttl/plan'"
   expect(errorsOf({ [at('job/a')]: code, [at('job/plan')]: '', [at('ttl/plan')]: '' })).toEqual([
     expect.stringContaining('ttl/plan.ts\n  sibling-controllers'),
@@ -54,7 +54,10 @@ it('lets a controller import only its own directory', () => {
 
 it('rejects a known cycle once it exists at run time', () => {
   const errorsWith = (code: string) =>
-    errorsOf({ 'src/std/a.ts': "import './b'", 'src/std/b.ts': code }, { 'src/std/a.ts': 2 })
+    errorsOf(
+      { 'src/engine/std/a.ts': "import './b'", 'src/engine/std/b.ts': code },
+      { 'src/engine/std/a.ts': 2 },
+    )
   expect(errorsWith("import type { A } from './a'")).toEqual([])
   expect(errorsWith("import { a } from './a'")).toEqual([expect.stringContaining('at run time')])
 })

@@ -11,13 +11,13 @@ import { rules } from './layers.ts'
  * fall.
  */
 const knownCycles: Record<string, number> = {
-  'src/api/cel/cel.ts': 10,
-  'src/cluster/cluster.ts': 11,
-  'src/hosts/server/export-site.ts': 2,
-  'src/lab/commands/commands.ts': 2,
-  'src/sim/causes.ts': 2,
-  'src/sim/simulation.ts': 16,
-  'src/std/go-template/values.ts': 2,
+  'src/engine/api/cel/cel.ts': 10,
+  'src/engine/cluster/cluster.ts': 11,
+  'src/hosts/command/export-site.ts': 2,
+  'src/engine/lab/commands/commands.ts': 2,
+  'src/engine/sim/causes.ts': 2,
+  'src/engine/sim/simulation.ts': 16,
+  'src/engine/std/go-template/values.ts': 2,
   'src/ui/base/controls/menu-button.tsx': 2,
   'src/ui/commands/access/forbidden-help.tsx': 2,
   'src/ui/commands/dialog-state.ts': 2,
@@ -26,9 +26,9 @@ const knownCycles: Record<string, number> = {
   'src/ui/session/objects/cluster-store.ts': 3,
   'src/ui/session/owners/session.ts': 3,
   'src/ui/tables/rows.ts': 2,
-  'src/userland/files/node.ts': 5,
-  'src/userland/shell/language/shell.ts': 37,
-  'src/userland/shell/process.ts': 5,
+  'src/engine/userland/files/node.ts': 5,
+  'src/engine/userland/shell/language/shell.ts': 37,
+  'src/engine/userland/shell/process.ts': 5,
 }
 
 const advice =

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { parseCommand } from '../../lab/commands/parse-command'
+import { parseCommand } from '#engine/lab/commands/parse-command'
 
 const root = path.resolve(import.meta.dirname, '../../..')
 const read = (file: string) => fs.readFileSync(path.join(root, file), 'utf8')
@@ -149,7 +149,8 @@ describe('the docs', () => {
     const inArchitecture = linkedFrom('docs/develop/architecture.md')
     const isLinked = (page: string) =>
       (page.startsWith('src/') ? inArchitecture : linked).includes(page)
-    const isExample = (page: string) => /^src\/(workshops\/example|lessons\/examples)\//.test(page)
+    const isExample = (page: string) =>
+      /^src\/teaching\/(workshops\/example|lessons\/examples)\//.test(page)
     expect(pages.filter((page) => !isLinked(page) && !isExample(page))).toEqual([])
   })
 

@@ -14,7 +14,7 @@ export interface Import {
 
 const endings = ['', '.ts', '.tsx', '/index.ts', '.d.ts']
 /** The parser's list of a module's imports has neither of these. */
-const importedType = /\bimport\('(\.[^']+)'\)/g
+const importedType = /\bimport\('([.#][^']+)'\)/g
 const globDirectory = /\bimport\.meta\.glob\(\s*'([^'*{]*)\//g
 
 /** Returns the specifier and the kind of each import. */
@@ -44,8 +44,9 @@ export function readImports(
   const known = new Set(files)
   function resolve(from: string, specifier: string, kind: Import['kind']): Import {
     const [name = '', query] = specifier.split('?')
-    if (!name.startsWith('.')) return { to: name, target: 'package', kind }
-    const base = path.posix.join(from, '..', name, '.')
+    if (!/^[.#]/.test(name)) return { to: name, target: 'package', kind }
+    // The field `imports` of package.json maps `#engine/…` and its like to the directories of `src`.
+    const base = name[0] === '#' ? `src/${name.slice(1)}` : path.posix.join(from, '..', name, '.')
     const to = endings.map((ending) => base + ending).find((file) => known.has(file))
     return { to: to ?? base, target: to ? 'file' : 'missing', kind: query ? 'asset' : kind }
   }

@@ -10,16 +10,16 @@ import { listFiles } from '../project-files.ts'
  */
 const table: Record<string, string[]> = {
   ui: [
-    'engine/(client|(attached|waiting)-client|delayed-transport|lab-calls|protocol|request-handler)',
-    'engine/(apply-copy|download/(clone|github|own-files|route)|trial-worker)',
+    'worker/(client|(attached|waiting)-client|delayed-transport|lab-calls|protocol|request-handler)',
+    'worker/(apply-copy|download/(clone|github|own-files|route)|trial-worker)',
     'what-if/(cluster-changes|fixes|pool|report|run-report|shortcut|text|trial)',
     'manifest',
-    'class',
+    'live-class',
     'workshops',
     'lessons',
-    'site',
+    'page-loader',
     'shell/language/(source|history-expansion)',
-    'transfer',
+    'import-export',
     'explain',
     'lab',
     'client',
@@ -27,13 +27,13 @@ const table: Record<string, string[]> = {
     'sim/actions',
   ],
 
-  'hosts/server': [
-    'engine',
-    'class',
+  'hosts/command': [
+    'worker',
+    'live-class',
     'workshops',
     'lessons',
     'what-if',
-    'transfer/app',
+    'import-export/app',
     'cluster',
     'kubectl',
     'cobra/failure',
@@ -44,14 +44,14 @@ const table: Record<string, string[]> = {
     'api',
     'sim',
   ],
-  'hosts/engine': [
+  'hosts/worker': [
     'workshops/format/(links|workshop)',
     'what-if',
-    'site',
+    'page-loader',
     'cluster',
     'helm/editor/inspect',
     'workstation/(foresee-gap|shell-modules)',
-    'transfer',
+    'import-export',
     'explain',
     'lab',
     'client',
@@ -59,22 +59,22 @@ const table: Record<string, string[]> = {
     'sim',
   ],
 
-  class: ['lab/commands/checks'],
+  tools: ['lessons/(format/example-entries|search/search-index|terms/terms)'],
 
-  workshops: [
+  'teaching/live-class': ['lab/commands/checks'],
+
+  'teaching/workshops': [
     'lessons/(format/markdown|play/send)',
     'shell/language/source',
-    'transfer/app',
+    'import-export/app',
     'lab',
     'client',
     'api',
     'sim/(gap-record|time)',
   ],
 
-  tools: ['lessons/(format/example-entries|search/search-index|terms/terms)'],
-
-  lessons: [
-    'site/site-files',
+  'teaching/lessons': [
+    'page-loader/site-files',
     'shell/language/source',
     'lab',
     'client/(request|transport)',
@@ -82,13 +82,21 @@ const table: Record<string, string[]> = {
     'sim/time',
   ],
 
-  'what-if': ['manifest/additions', 'cluster', 'transfer', 'lab', 'client', 'api', 'sim'],
+  'teaching/what-if': [
+    'manifest/additions',
+    'cluster',
+    'import-export',
+    'lab',
+    'client',
+    'api',
+    'sim',
+  ],
 
   manifest: ['explain', 'lab', 'api'],
 
-  site: [],
+  'page-loader': [],
 
-  cluster: [
+  'engine/cluster': [
     'workstation',
     'login',
     'kubectl/(environment|printers/natural-order)',
@@ -116,7 +124,7 @@ const table: Record<string, string[]> = {
     'scheduler',
     'etcd',
     'raft',
-    'transfer',
+    'import-export',
     'explain',
     'lab',
     'client',
@@ -124,7 +132,7 @@ const table: Record<string, string[]> = {
     'sim',
   ],
 
-  'cli/workstation': [
+  'engine/terminal-tools/workstation': [
     'login',
     'helm',
     'kubectl',
@@ -140,7 +148,7 @@ const table: Record<string, string[]> = {
     'api',
     'sim',
   ],
-  'cli/login': [
+  'engine/terminal-tools/login': [
     'kubectl/pods/background-read',
     'cobra',
     'runtime',
@@ -155,7 +163,7 @@ const table: Record<string, string[]> = {
     'api',
     'sim',
   ],
-  'cli/helm': [
+  'engine/terminal-tools/helm': [
     'kubectl',
     'cobra',
     'lab/inspections/charts',
@@ -167,7 +175,7 @@ const table: Record<string, string[]> = {
     'api',
     'sim',
   ],
-  'cli/kubectl': [
+  'engine/terminal-tools/kubectl': [
     'cobra',
     'shell/(process|streams)',
     'net',
@@ -177,10 +185,15 @@ const table: Record<string, string[]> = {
     'api',
     'sim/(task|time)',
   ],
-  'cli/cobra': ['shell/streams', 'files/errno', 'api/machinery/not-simulated', 'sim/task'],
+  'engine/terminal-tools/cobra': [
+    'shell/streams',
+    'files/errno',
+    'api/machinery/not-simulated',
+    'sim/task',
+  ],
 
-  'add-ons/coredns': ['runtime/pod-program', 'net', 'dns', 'client', 'api', 'sim'],
-  'add-ons/flannel': [
+  'engine/add-ons/coredns': ['runtime/pod-program', 'net', 'dns', 'client', 'api', 'sim'],
+  'engine/add-ons/flannel': [
     'in-cluster',
     'runtime/pod-program',
     'linux',
@@ -190,9 +203,16 @@ const table: Record<string, string[]> = {
     'api',
     'sim',
   ],
-  'add-ons/local-storage': ['in-cluster', 'runtime/pod-program', 'files', 'client', 'api', 'sim'],
-  'add-ons/operator': ['in-cluster', 'runtime/pod-program', 'client', 'api', 'sim'],
-  'add-ons/scripts': [
+  'engine/add-ons/local-storage': [
+    'in-cluster',
+    'runtime/pod-program',
+    'files',
+    'client',
+    'api',
+    'sim',
+  ],
+  'engine/add-ons/operator': ['in-cluster', 'runtime/pod-program', 'client', 'api', 'sim'],
+  'engine/add-ons/scripts': [
     'in-cluster',
     'runtime/pod-program',
     'net',
@@ -201,7 +221,7 @@ const table: Record<string, string[]> = {
     'api',
     'sim',
   ],
-  'add-ons/ingress': [
+  'engine/add-ons/ingress': [
     'in-cluster',
     'runtime',
     'images',
@@ -213,7 +233,7 @@ const table: Record<string, string[]> = {
     'api',
     'sim',
   ],
-  'add-ons/csi': [
+  'engine/add-ons/csi': [
     'in-cluster',
     'runtime/pod-program',
     'files',
@@ -222,8 +242,15 @@ const table: Record<string, string[]> = {
     'api',
     'sim',
   ],
-  'add-ons/cloud': ['lab/(spec|state)', 'runtime/pod-program', 'net', 'client', 'api', 'sim'],
-  'add-ons/metrics-server': [
+  'engine/add-ons/cloud': [
+    'lab/(spec|state)',
+    'runtime/pod-program',
+    'net',
+    'client',
+    'api',
+    'sim',
+  ],
+  'engine/add-ons/metrics-server': [
     'in-cluster',
     'runtime/pod-program',
     'images/servers/http',
@@ -233,7 +260,7 @@ const table: Record<string, string[]> = {
     'api',
     'sim',
   ],
-  'add-ons/in-cluster': [
+  'engine/add-ons/in-cluster': [
     'runtime/pod-program',
     'images/servers/times',
     'files',
@@ -242,7 +269,7 @@ const table: Record<string, string[]> = {
     'sim',
   ],
 
-  'node/kubelet': [
+  'engine/node/kubelet': [
     'runtime/cri',
     'net/(host-server|network|nfs|statuses)',
     'linux',
@@ -252,7 +279,7 @@ const table: Record<string, string[]> = {
     'api',
     'sim',
   ],
-  'node/runtime': [
+  'engine/node/runtime': [
     'images',
     'shell',
     'linux',
@@ -263,7 +290,7 @@ const table: Record<string, string[]> = {
     'api',
     'sim',
   ],
-  'node/network': [
+  'engine/node/network': [
     'linux',
     'net',
     'dns',
@@ -273,8 +300,8 @@ const table: Record<string, string[]> = {
     'sim',
   ],
 
-  'userland/images': ['shell', 'net', 'codecs', 'files', 'lab/calls', 'api', 'sim'],
-  'userland/shell': [
+  'engine/userland/images': ['shell', 'net', 'codecs', 'files', 'lab/calls', 'api', 'sim'],
+  'engine/userland/shell': [
     'linux',
     'net',
     'dns',
@@ -285,25 +312,25 @@ const table: Record<string, string[]> = {
     'api/machinery/(not-simulated|time)',
     'sim',
   ],
-  'userland/linux': ['files', 'sim'],
-  'userland/net': ['files/(tree|walk)', 'lab/traffic/hops', 'api/pki', 'sim'],
-  'userland/dns': ['sim'],
-  'userland/codecs': ['sim/time'],
-  'userland/files': ['api/pki/files', 'sim'],
+  'engine/userland/linux': ['files', 'sim'],
+  'engine/userland/net': ['files/(tree|walk)', 'lab/traffic/hops', 'api/pki', 'sim'],
+  'engine/userland/dns': ['sim'],
+  'engine/userland/codecs': ['sim/time'],
+  'engine/userland/files': ['api/pki/files', 'sim'],
 
-  'control-plane/apiserver': ['etcd/(client|rpc)', 'client', 'api', 'sim'],
-  'control-plane/controllers': ['client', 'api', 'sim'],
-  'control-plane/scheduler': ['client', 'api', 'sim'],
-  'control-plane/etcd': ['raft', 'api/(pki|machinery)', 'sim'],
-  'control-plane/raft': [],
+  'engine/control-plane/apiserver': ['etcd/(client|rpc)', 'client', 'api', 'sim'],
+  'engine/control-plane/controllers': ['client', 'api', 'sim'],
+  'engine/control-plane/scheduler': ['client', 'api', 'sim'],
+  'engine/control-plane/etcd': ['raft', 'api/(pki|machinery)', 'sim'],
+  'engine/control-plane/raft': [],
 
-  transfer: ['explain', 'lab', 'client/request', 'api'],
-  explain: ['lab', 'client/causes', 'client/rules', 'api', 'sim'],
-  lab: ['client/(request|connection)', 'api', 'sim'],
-  client: ['api', 'sim'],
-  api: ['sim/lazy-module'],
-  sim: [],
-  std: [],
+  'engine/import-export': ['explain', 'lab', 'client/request', 'api'],
+  'engine/explain': ['lab', 'client/causes', 'client/rules', 'api', 'sim'],
+  'engine/lab': ['client/(request|connection)', 'api', 'sim'],
+  'engine/client': ['api', 'sim'],
+  'engine/api': ['sim/lazy-module'],
+  'engine/sim': [],
+  'engine/std': [],
 }
 
 /**
@@ -331,7 +358,7 @@ const uiLayers = [
     'what-if',
     'review',
     'runs',
-    'transfer',
+    'import-export',
     'terminal',
     'browser',
   ],
@@ -358,11 +385,11 @@ function resolveEntry(component: string, entry: string) {
 }
 
 /**
- * Throws unless the import table's rows for each top-level directory are adjacent, so that the
+ * Throws unless the import table's rows for each directory at this depth are adjacent, so that the
  * table also orders those directories.
  */
-function assertRowsAreGrouped() {
-  const tops = components.map((directory) => directory.split('/')[0]!)
+function assertRowsAreGrouped(depth: number) {
+  const tops = components.map((directory) => directory.split('/', depth).join('/'))
   const stray = components.find((_, i) => tops.indexOf(tops[i]!) < i && tops[i - 1] !== tops[i])
   if (stray) throw new Error(`In the import table, move ${stray} next to the rows of its siblings.`)
 }
@@ -383,11 +410,16 @@ function assertEveryDirectoryIsListed() {
   if (stray) throw new Error(`src/${stray}: add its directory to the import table or to uiLayers.`)
 }
 
-assertRowsAreGrouped()
+assertRowsAreGrouped(1)
+assertRowsAreGrouped(2)
 assertEveryDirectoryIsListed()
 
 const componentRules = Object.entries(table).map(([component, entries]) => {
-  const allowed = [component, 'std', ...entries.map((entry) => resolveEntry(component, entry))]
+  const allowed = [
+    component,
+    'engine/std',
+    ...entries.map((entry) => resolveEntry(component, entry)),
+  ]
   return {
     name: `${path.basename(component)}-imports`,
     comment: `src/${component} may import: ${[...entries, 'std'].join(', ')}`,
@@ -410,24 +442,27 @@ const otherRules = [
   {
     name: 'sibling-controllers',
     comment: 'A controller may not import another controller.',
-    from: { path: '^src/control-plane/controllers/([^/]+)/', pathNot: testFile },
+    from: { path: '^src/engine/control-plane/controllers/([^/]+)/', pathNot: testFile },
     to: {
-      path: '^src/control-plane/controllers/[^/]+/',
-      pathNot: '^src/control-plane/controllers/$1/',
+      path: '^src/engine/control-plane/controllers/[^/]+/',
+      pathNot: '^src/engine/control-plane/controllers/$1/',
     },
   },
   {
     name: 'node-only-in-server',
-    comment: "Only hosts/server, testing and tools may import Node's built-in modules.",
-    from: { path: '^src/', pathNot: ['^src/(hosts/server|testing|tools)/', testFile] },
+    comment: "Only hosts/command, testing and tools may import Node's built-in modules.",
+    from: { path: '^src/', pathNot: ['^src/(hosts/command|testing|tools)/', testFile] },
     to: { path: '^node:' },
   },
   {
     name: 'protobuf-outside-the-page',
     comment:
       'Only the HTTP front end and etcdctl, which loads lazily, need the protobuf descriptors.',
-    from: { path: '^src/', pathNot: '^src/(api/protobuf|cli/login/etcd|hosts/server|testing)/' },
-    to: { path: '^src/api/(protobuf/|data/protobuf)' },
+    from: {
+      path: '^src/',
+      pathNot: '^src/(engine/(api/protobuf|terminal-tools/login/etcd)|hosts/command|testing)/',
+    },
+    to: { path: '^src/engine/api/(protobuf/|data/protobuf)' },
   },
 ]
 

@@ -4,7 +4,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterEach, expect, it } from 'vitest'
 
-const committed = path.resolve(import.meta.dirname, '../../api/generated')
+const committed = path.resolve(import.meta.dirname, '../../engine/api/generated')
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'kubarium-types-'))
 afterEach(() => fs.rmSync(directory, { recursive: true }))
 

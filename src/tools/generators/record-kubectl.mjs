@@ -1,4 +1,4 @@
-// Generates src/cli/kubectl/interface/data/commands.json from the descriptions and flags in a real
+// Generates src/engine/terminal-tools/kubectl/interface/data/commands.json from the descriptions and flags in a real
 // kubectl's `--help`.
 // Usage: node src/tools/generators/record-kubectl.mjs PATH_TO_KUBECTL
 import { execFileSync } from 'node:child_process'
@@ -166,7 +166,10 @@ for (const part of kubectl('--help').split('\n\n')) {
 }
 const options = kubectl('options')
 const globalFlags = parseFlags(options.slice(options.indexOf('\n') + 1)).map(internFlag)
-const file = new URL('../../cli/kubectl/interface/data/commands.json', import.meta.url)
+const file = new URL(
+  '../../engine/terminal-tools/kubectl/interface/data/commands.json',
+  import.meta.url,
+)
 writeFileSync(
   file,
   `${JSON.stringify({ groups, commands, globalFlags, flags: flagsByKey }, null, 1)}\n`,

@@ -1,7 +1,7 @@
 // Builds the manual into dist/docs: a static page for each Markdown file, and the search's data.
 import fs from 'node:fs'
 import { defineConfig, type Plugin } from 'vite'
-import { entryOf, type IndexEntry } from '../../lessons/search/search-index.ts'
+import { entryOf, type IndexEntry } from '../../teaching/lessons/search/search-index.ts'
 import { licenses } from '../build/licenses.ts'
 import { buildTargets } from '../build/oldest-browsers.ts'
 import { summaryOf } from '../plugins/search-index-plugin.ts'

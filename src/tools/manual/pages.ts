@@ -30,8 +30,8 @@ export interface ManualPage {
 
 const indexFile = 'docs/README.md'
 const pictureFile = /\.(png|gif|svg)$/
-const builtInLesson = /^src\/lessons\/courses\/[^/]+\/\d+-(.+)\.md$/
-const builtInExample = /^src\/lessons\/examples\/topics\/[^/]+\/\d+-(.+)\.md$/
+const builtInLesson = /^src\/teaching\/lessons\/courses\/[^/]+\/\d+-(.+)\.md$/
+const builtInExample = /^src\/teaching\/lessons\/examples\/topics\/[^/]+\/\d+-(.+)\.md$/
 /** Any other linked file is an example, so the manual shows its source. */
 const proseFile = /^(docs\/.*|[A-Z]+|(?!.*\/example\/).*\/(README|SPEC))\.md$/
 

@@ -1,9 +1,9 @@
 // A Vite plugin that resolves `EXAMPLE.md?example` to what the gallery needs, so that it loads no parser.
 import fs from 'node:fs'
 import type { Plugin } from 'vite'
-import { exampleEntryOf, exampleFactsOf } from '../../lessons/format/example-entries.ts'
+import { exampleEntryOf, exampleFactsOf } from '../../teaching/lessons/format/example-entries.ts'
 
-/** `src/lessons/examples/catalog.test.ts` compares the result with the parser's. */
+/** `src/teaching/lessons/examples/catalog.test.ts` compares the result with the parser's. */
 export function summarizeExample(text: string) {
   const [, title = '', intro = ''] = /^# (.+)\n+([^#]*)/m.exec(text) ?? []
   const [, section = ''] = /^### Example\n([^#]*)/m.exec(text) ?? []

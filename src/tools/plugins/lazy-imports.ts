@@ -1,9 +1,9 @@
-// A Vite plugin that sends every `import()` through `src/site/load-module.ts`, with the list of the
+// A Vite plugin that sends every `import()` through `src/page-loader/load-module.ts`, with the list of the
 // files that it needs. So no caller has to handle a failed download.
 import path from 'node:path'
 import type { Plugin, Rollup } from 'vite'
 
-const loaderFile = path.resolve(import.meta.dirname, '../../site/load-module.ts')
+const loaderFile = path.resolve(import.meta.dirname, '../../page-loader/load-module.ts')
 /** Undeclared names that enclose an `import()` until the chunks have their file names. */
 const FILES = '__LAZY_IMPORT_FILES__'
 const BASE_URL = '__LAZY_IMPORT_BASE_URL__'

@@ -1,5 +1,5 @@
 // A Vite plugin that resolves `LESSON.md?entry` to the lesson's entry in the catalog: its title, its
-// number of steps and the URL of its text. `src/lessons/lesson-file.ts` reads the entry.
+// number of steps and the URL of its text. `src/teaching/lessons/lesson-file.ts` reads the entry.
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Plugin } from 'vite'
@@ -8,7 +8,7 @@ export const fenceOrComment = /^ *(`{3,}|~{3,}).*?^ *\1[`~]*\s*?$|^<!--.*?-->/gm
 
 /**
  * Reads only the headings, because parsing every lesson would slow each build down.
- * `src/lessons/catalog.test.ts` compares the result with the parser's.
+ * `src/teaching/lessons/catalog.test.ts` compares the result with the parser's.
  */
 export function summarizeLesson(text: string): { title: string; stepCount: number } {
   const prose = text.replace(fenceOrComment, '')

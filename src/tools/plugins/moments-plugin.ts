@@ -12,7 +12,7 @@ import { textOf } from './engine-prefetch.ts'
 import { lessonFiles } from './lesson-files-plugin.ts'
 import { withOfflineFiles } from './offline.ts'
 
-const recorderFile = path.resolve(import.meta.dirname, '../../hosts/server/build-moments.ts')
+const recorderFile = path.resolve(import.meta.dirname, '../../hosts/command/build-moments.ts')
 
 const demoPage = '/index.html'
 

@@ -3,8 +3,12 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Plugin } from 'vite'
-import { entryOf, type SearchIndexFile, type Subject } from '../../lessons/search/search-index.ts'
-import { terms } from '../../lessons/terms/terms.ts'
+import {
+  entryOf,
+  type SearchIndexFile,
+  type Subject,
+} from '../../teaching/lessons/search/search-index.ts'
+import { terms } from '../../teaching/lessons/terms/terms.ts'
 import { root } from '../project-files.ts'
 import { summarizeExample } from './example-files-plugin.ts'
 import { fenceOrComment, summarizeLesson } from './lesson-files-plugin.ts'
@@ -58,7 +62,10 @@ function partsOf(markdown: string) {
 
 /** Returns the lines of a file in `phrasings`, without its comments. */
 function linesOf(name: string): readonly string[] {
-  const text = fs.readFileSync(path.join(root, 'src/lessons/search/phrasings', name), 'utf8')
+  const text = fs.readFileSync(
+    path.join(root, 'src/teaching/lessons/search/phrasings', name),
+    'utf8',
+  )
   return text.split(/\r?\n/).filter((line) => /^[^#]/.test(line))
 }
 
@@ -74,7 +81,7 @@ export function phrasingsIn(name: string): ReadonlyMap<string, readonly string[]
 
 function exampleSubjects(): readonly PhrasedSubject[] {
   const phrasings = phrasingsIn('examples.txt')
-  return filesIn('src/lessons/examples/topics').map(({ id, text }) => {
+  return filesIn('src/teaching/lessons/examples/topics').map(({ id, text }) => {
     const { title, watch, asked } = summarizeExample(text)
     return {
       subject: { kind: 'example', id, title, summary: summaryOf(watch) },
@@ -90,7 +97,7 @@ function stepSubjects(): readonly PhrasedSubject[] {
     subject: { kind: 'step', id, title, summary },
     phrasings: [title, ...(phrasings.get(id) ?? [])],
   })
-  return filesIn('src/lessons/courses').flatMap(({ id, group, text: markdown }) => {
+  return filesIn('src/teaching/lessons/courses').flatMap(({ id, group, text: markdown }) => {
     if (group === 'exams') return []
     const lesson = summarizeLesson(markdown).title
     if (group === 'fix-it') return stepOf(id, lesson, 'A challenge: find the cause, and repair it.')
@@ -111,7 +118,7 @@ const unansweredSubjects = (): readonly PhrasedSubject[] =>
   linesOf('unanswered.txt').map((line) => ({ subject: { kind: 'unanswered' }, phrasings: [line] }))
 
 function shortNames(): SearchIndexFile['shortNames'] {
-  const discovery = fs.readFileSync(path.join(root, 'src/api/data/discovery.json'), 'utf8')
+  const discovery = fs.readFileSync(path.join(root, 'src/engine/api/data/discovery.json'), 'utf8')
   const kinds = new Map<string, string>()
   JSON.parse(discovery, (_key, value) => {
     for (const name of value?.shortNames ?? []) kinds.set(name, value.kind)

@@ -61,7 +61,11 @@ describe('the test tiers', () => {
 
   it('leave quick tests to each directory of src, and to each of their subdirectories', () => {
     const directoriesOf = (files: readonly string[]) =>
-      new Set(files.map((file) => path.posix.dirname(file).split('/').slice(0, 3).join('/')))
+      new Set(
+        files.map(
+          (file) => /^src(\/(engine|teaching))?(\/[^/]+){0,2}/.exec(path.posix.dirname(file))![0],
+        ),
+      )
     const quick = directoriesOf(quickFiles)
     const product = slowFiles.filter((file) => !file.startsWith('src/testing/'))
     expect([...directoriesOf(product)].filter((directory) => !quick.has(directory))).toEqual([])

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import rbacUser from '../../lessons/examples/topics/permissions/01-rbac-user.md?example'
+import rbacUser from '../../teaching/lessons/examples/topics/permissions/01-rbac-user.md?example'
 import { web } from '../../testing/page/manifests'
 import { renderPage } from '../../testing/page/page'
 

@@ -1,8 +1,8 @@
 // Configures Auto from what the user is doing, and reports their input to it.
 
-import type { AutoOptions } from '../../lab/explanations/auto'
-import { pacingOf } from '../../lessons/play/pacing'
-import { jsonEqual } from '../../std/json-equal'
+import type { AutoOptions } from '#engine/lab/explanations/auto'
+import { jsonEqual } from '#engine/std/json-equal'
+import { pacingOf } from '#teaching/lessons/play/pacing'
 import { openOverlays } from '../base/controls/open-overlays'
 import { small } from '../base/window-width'
 import { autoOf, autoStore, userInputStore } from '../session/engine/auto-state'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { appFileName } from '../../lab/inspections/charts'
+import { appFileName } from '#engine/lab/inspections/charts'
 import { renderPage } from '../../testing/page/page'
 import { editCall } from '../commands/workloads/call-actions'
 import { openChartFile } from '../editor/chart/chart-tabs'

@@ -1,6 +1,6 @@
 // The places in the page that a live class fills. Outside a class, they load nothing.
 import { Suspense } from 'react'
-import { classMetaName } from '../../class/teacher-link'
+import { classMetaName } from '#teaching/live-class/teacher-link'
 import { ErrorBoundary } from '../base/loading/error-boundary'
 import { lazyComponent } from '../base/loading/lazy-component'
 import { studentScope } from '../base/modes/class-mode'

@@ -1,9 +1,9 @@
 // The demo app of a first visit: its guide, and when it makes way.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { newClusterDefaults } from '../../lab/spec/spec'
-import { demoFile, demoManifest } from '../../lessons/demo/manifest'
-import { examples } from '../../lessons/examples/catalog'
+import { newClusterDefaults } from '#engine/lab/spec/spec'
+import { demoFile, demoManifest } from '#teaching/lessons/demo/manifest'
+import { examples } from '#teaching/lessons/examples/catalog'
 import { clearBrowserStorage, closePage } from '../../testing/page/lifecycle'
 import { web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'

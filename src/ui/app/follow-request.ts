@@ -1,5 +1,5 @@
-import type { ClusterRequest } from '../../lab/spec/cluster-request'
-import { carryOver } from '../../workshops/play/carry-over'
+import type { ClusterRequest } from '#engine/lab/spec/cluster-request'
+import { carryOver } from '#teaching/workshops/play/carry-over'
 import { shellStore } from '../commands/shell/shell-state'
 import type { Session } from '../session/owners/session'
 import { openRunSession, switchRun } from '../session/runs/switch-run'

@@ -1,5 +1,5 @@
 // The page's start from a lesson's or workshop's link, or a SCORM package. The cluster is set up while it renders.
-import { startEngine, startEngineLater } from '../../hosts/engine/client'
+import { startEngine, startEngineLater } from '#hosts/worker/client'
 import type { TakeEngine } from '../lessons/homework/early-engine'
 import { openLessonLink } from '../lessons/homework/open-link'
 import { openSession } from '../session/open-session'

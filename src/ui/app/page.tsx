@@ -1,5 +1,5 @@
 import { createRoot } from 'react-dom/client'
-import { type EngineClient, startEngine } from '../../hosts/engine/client'
+import { type EngineClient, startEngine } from '#hosts/worker/client'
 import { openBootSession } from '../session/moments/boot-session'
 import { openSession } from '../session/open-session'
 import type { Page } from '../session/owners/page'

@@ -1,5 +1,5 @@
 import { BookOpen, ChevronDown, Menu, Presentation, Search, Share2 } from 'lucide-react'
-import { describeSize } from '../../lab/spec/listed-nodes'
+import { describeSize } from '#engine/lab/spec/listed-nodes'
 import { Button } from '../base/controls/button'
 import { MenuButton } from '../base/controls/menu-button'
 import { Tip } from '../base/controls/tip'

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { type ClusterSpec, defaultSpec } from '../../lab/spec/spec'
+import { type ClusterSpec, defaultSpec } from '#engine/lab/spec/spec'
 import { clearBrowserStorage, closePage, loadMs, mountPage } from '../../testing/page/lifecycle'
 import { TestPage } from '../../testing/page/page'
 import { writeSetting } from '../base/saved-data'

@@ -1,5 +1,5 @@
 // The table of what the page saves in the browser, and access to the settings among it.
-import type { ClusterSpec } from '../../lab/spec/spec'
+import type { ClusterSpec } from '#engine/lab/spec/spec'
 import { studentScope } from './modes/class-mode'
 import { isEmbedded } from './modes/embedded'
 

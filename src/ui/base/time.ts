@@ -1,5 +1,5 @@
-export { countdownText } from '../../lab/explanations/caption'
-export { durationText } from '../../lab/explanations/words'
+export { countdownText } from '#engine/lab/explanations/caption'
+export { durationText } from '#engine/lab/explanations/words'
 
 /** One second in microseconds, the unit of virtual time. */
 export const SECOND = 1_000_000

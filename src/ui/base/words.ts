@@ -1,1 +1,1 @@
-export { capitalize, formatCount, formatList, pluralize } from '../../lab/explanations/words'
+export { capitalize, formatCount, formatList, pluralize } from '#engine/lab/explanations/words'

@@ -1,14 +1,14 @@
 import { Copy } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { splitKey } from '../../api/object'
-import { shortenPodNames } from '../../lab/explanations/pod-names'
+import { splitKey } from '#engine/api/object'
+import { shortenPodNames } from '#engine/lab/explanations/pod-names'
 import {
   type BrowserState,
   hasFailed,
   type PageLoad,
   type Responder,
-} from '../../lab/traffic/browser'
-import { pageResourcesMax } from '../../lab/traffic/web-page'
+} from '#engine/lab/traffic/browser'
+import { pageResourcesMax } from '#engine/lab/traffic/web-page'
 import { IconButton } from '../base/controls/icon-button'
 import { goTo } from '../commands/go-to'
 import { huesOf } from '../kinds/workloads/hues'

@@ -1,6 +1,6 @@
 import './browser.css'
 import { useCallback, useEffect, useLayoutEffect, useRef } from 'react'
-import type { Navigation } from '../../lab/traffic/web-page'
+import type { Navigation } from '#engine/lab/traffic/web-page'
 import { isTextInput } from '../base/input/shortcut-handler'
 import { openPage } from '../commands/browser/browser-commands'
 import { useSession } from '../session/owners/contexts'

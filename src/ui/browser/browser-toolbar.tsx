@@ -1,6 +1,6 @@
 import { ArrowLeft, Maximize2, Minimize2, RotateCw } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useState } from 'react'
-import type { BrowserState } from '../../lab/traffic/browser'
+import type { BrowserState } from '#engine/lab/traffic/browser'
 import { CloseButton } from '../base/controls/close-button'
 import { IconButton } from '../base/controls/icon-button'
 import { closeBrowser, openPage, pressBrowser } from '../commands/browser/browser-commands'

@@ -1,5 +1,5 @@
-import type { BrowserError, PageLoad } from '../../lab/traffic/browser'
-import { pageBytesMax, redirectsMax } from '../../lab/traffic/web-page'
+import type { BrowserError, PageLoad } from '#engine/lab/traffic/browser'
+import { pageBytesMax, redirectsMax } from '#engine/lab/traffic/web-page'
 import { Button } from '../base/controls/button'
 import { pressBrowser } from '../commands/browser/browser-commands'
 import { canRestartForward, restartForward } from '../commands/browser/open-target'

@@ -1,7 +1,7 @@
-import { splitKey } from '../../api/object'
-import { distinctName, indexNames } from '../../lab/explanations/distinct-names'
-import { shortenPodNames } from '../../lab/explanations/pod-names'
-import { hasFailed, type PageLoad, type Responder } from '../../lab/traffic/browser'
+import { splitKey } from '#engine/api/object'
+import { distinctName, indexNames } from '#engine/lab/explanations/distinct-names'
+import { shortenPodNames } from '#engine/lab/explanations/pod-names'
+import { hasFailed, type PageLoad, type Responder } from '#engine/lab/traffic/browser'
 
 const SUFFIX_LENGTH_MIN = 2
 

@@ -1,5 +1,5 @@
 import type { FormEvent } from 'react'
-import type { Navigation } from '../../lab/traffic/web-page'
+import type { Navigation } from '#engine/lab/traffic/web-page'
 import { Button } from '../base/controls/button'
 
 interface Props {

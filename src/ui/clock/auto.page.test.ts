@@ -1,6 +1,6 @@
 // Auto in the page: its beats, its skips, and when it keeps out of the user's way.
 import { beforeEach, expect, it } from 'vitest'
-import { seconds } from '../../sim/time'
+import { seconds } from '#engine/sim/time'
 import { web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
 import { kubectlBridgeStore } from '../session/engine/kubectl-bridge'

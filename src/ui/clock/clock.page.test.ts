@@ -1,6 +1,6 @@
 // The clock's controls and the timeline.
 import { beforeEach, expect, it } from 'vitest'
-import { seconds } from '../../sim/time'
+import { seconds } from '#engine/sim/time'
 import { crashingPod, web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
 import { timersOf } from '../kinds/cluster/timers'

@@ -1,5 +1,5 @@
 // The clock's Next and its opposite. Both move through the story while Explain is open.
-import { isNews } from '../../lab/explanations/caption'
+import { isNews } from '#engine/lab/explanations/caption'
 import { fastForwardStore } from '../commands/clock'
 import { runToNextCaption } from '../commands/next-caption'
 import { stepStory } from '../commands/story'

@@ -1,9 +1,9 @@
 // What the page shows of the wait that Auto skips, or offers to skip, and of a clock that is too slow.
 
 import { FastForward } from 'lucide-react'
-import type { WaitType } from '../../lab/explanations/auto'
-import { countdownText } from '../../lab/explanations/caption'
-import { durationText } from '../../lab/explanations/words'
+import type { WaitType } from '#engine/lab/explanations/auto'
+import { countdownText } from '#engine/lab/explanations/caption'
+import { durationText } from '#engine/lab/explanations/words'
 import { useSession } from '../session/owners/contexts'
 import { useLab } from '../session/sources/hooks'
 import { Offer } from '../session/view/offer'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { LabCommand } from '../../lab/commands/commands'
+import type { LabCommand } from '#engine/lab/commands/commands'
 import { stopClock } from '../commands/clock'
 import type { Speed } from '../session/engine/clock-mode'
 import { sessionWith } from '../session/owners/session-fixture'

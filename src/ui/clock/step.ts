@@ -1,5 +1,5 @@
 // Builds the notice that describes a step to the next event of the simulation.
-import type { TraceRecord } from '../../lab/state'
+import type { TraceRecord } from '#engine/lab/state'
 import type { Session } from '../session/owners/session'
 import { perSession } from '../session/owners/stores'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Pod } from '../../api/generated/core-v1'
-import type { KubeObject } from '../../api/object'
+import type { Pod } from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
 import { drainPlan } from './machines/drain'
 import { withoutGeneratedFields } from './objects/recreate-object'
 import { workloadAt } from './workloads/workload'

@@ -12,8 +12,8 @@ import {
   Unplug,
   Waypoints,
 } from 'lucide-react'
-import type { Pod } from '../../api/generated/core-v1'
-import { splitKey } from '../../api/object'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { splitKey } from '#engine/api/object'
 import { isEmbedded } from '../base/modes/embedded'
 import { viewsOf } from '../kinds/cluster/views'
 import { containerViews, runningContainers, unpulledContainers } from '../kinds/pod/container-view'

@@ -1,7 +1,7 @@
 // The one search of the palette, Learn and Examples. Its code and its indexes load with the first query.
 import { useEffect, useMemo, useState } from 'react'
-import type { AnswerSearch, Found } from '../../lessons/search/answer-search'
-import type { Answer } from '../../lessons/search/search-index'
+import type { AnswerSearch, Found } from '#teaching/lessons/search/answer-search'
+import type { Answer } from '#teaching/lessons/search/search-index'
 import { supports } from '../session/capabilities'
 import { usePage } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'

@@ -1,7 +1,7 @@
 // Starts the visitors of an app that has just been applied, as soon as their visits can succeed.
 
-import { splitKey } from '../../api/object'
-import { serviceUrl } from '../../lab/entrances/entrances'
+import { splitKey } from '#engine/api/object'
+import { serviceUrl } from '#engine/lab/entrances/entrances'
 import { SECOND } from '../base/time'
 import { diagnosisOf, entryFor } from '../kinds/cluster/diagnosis'
 import { supports } from '../session/capabilities'

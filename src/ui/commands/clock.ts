@@ -1,5 +1,5 @@
 // Pauses and fast-forwards the clock: the operations that the clock's buttons share with other features.
-import type { CommandResult, LabCommand } from '../../lab/commands/commands'
+import type { CommandResult, LabCommand } from '#engine/lab/commands/commands'
 import { clockText } from '../base/time'
 import type { Speed } from '../session/engine/clock-mode'
 import type { Session } from '../session/owners/session'

@@ -1,7 +1,7 @@
 // The actions that open a card's close-up.
 
 import { ScanSearch, Tags } from 'lucide-react'
-import type { CloseUp } from '../../lab/lessons/stage-direction'
+import type { CloseUp } from '#engine/lab/lessons/stage-direction'
 import { findObject } from '../kinds/cluster/related'
 import { parseComponentKey } from '../kinds/machine/component-catalog'
 import { concernsScript } from '../kinds/others/scripts'

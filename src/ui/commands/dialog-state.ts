@@ -1,4 +1,4 @@
-import type { PersistentVolumeClaim } from '../../api/generated/core-v1'
+import type { PersistentVolumeClaim } from '#engine/api/generated/core-v1'
 import type { Page } from '../session/owners/page'
 import { sessionStore } from '../session/owners/stores'
 import type { ImageForm } from './workloads/describe-image'

@@ -1,4 +1,4 @@
-import type { StageDirection } from '../../lab/lessons/stage-direction'
+import type { StageDirection } from '#engine/lab/lessons/stage-direction'
 import type { Page } from '../session/owners/page'
 import { direct, directionStore } from '../session/view/direction-state'
 

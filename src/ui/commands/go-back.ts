@@ -1,4 +1,4 @@
-import type { Input } from '../../lab/runs/run'
+import type { Input } from '#engine/lab/runs/run'
 import { type Session, timeOf } from '../session/owners/session'
 import { goBack } from '../session/runs/rewind'
 

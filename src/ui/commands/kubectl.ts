@@ -1,7 +1,7 @@
 // Every program of the page's actions starts here. On a real cluster, the user must review it first.
 
-import type { ProgramBody } from '../../lab/lab'
-import { formatCommandLine } from '../../std/command-line'
+import type { ProgramBody } from '#engine/lab/lab'
+import { formatCommandLine } from '#engine/std/command-line'
 import { anySignal } from '../base/any-signal'
 import { statusOf, statusText } from '../kinds/cluster/current-status'
 import type { Session } from '../session/owners/session'

@@ -1,4 +1,4 @@
-import type { CommandResult, LabCommand } from '../../lab/commands/commands'
+import type { CommandResult, LabCommand } from '#engine/lab/commands/commands'
 import type { Session } from '../session/owners/session'
 import { notify } from '../session/view/ui-state'
 import { noteAction } from '../session/work/latest-action'

@@ -1,4 +1,4 @@
-import { alarmsOf } from '../../lab/diagnosis/alarms'
+import { alarmsOf } from '#engine/lab/diagnosis/alarms'
 import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
 import { noticeStore, notify } from '../session/view/ui-state'

@@ -1,9 +1,9 @@
 // The connection to a program on the user's computer. Only `kubectl.ts` and the review may open one.
 
-import type { Status } from '../../api/generated/meta-v1'
-import type { ObjectOutcome } from '../../client/connection'
-import type { AttachedProgramBody } from '../../lab/host/attached-program'
-import { type ProgramBody, shellPath } from '../../lab/lab'
+import type { Status } from '#engine/api/generated/meta-v1'
+import type { ObjectOutcome } from '#engine/client/connection'
+import type { AttachedProgramBody } from '#engine/lab/host/attached-program'
+import { type ProgramBody, shellPath } from '#engine/lab/lab'
 import type { Session } from '../session/owners/session'
 import { noteAction } from '../session/work/latest-action'
 

@@ -1,11 +1,11 @@
 import { PackageCheck, PackageX } from 'lucide-react'
-import type { Pod } from '../../api/generated/core-v1'
-import { splitRegistry } from '../../api/machinery/image-reference'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { splitRegistry } from '#engine/api/images/image-reference'
 import {
   describeRegistry,
   type RegistrySetting,
   stateOfRegistry,
-} from '../../lab/commands/registries'
+} from '#engine/lab/commands/registries'
 import type { Session } from '../session/owners/session'
 import type { Subject } from '../session/subject'
 import type { ObjectAction } from './action'

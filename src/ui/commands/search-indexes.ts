@@ -1,7 +1,7 @@
 // Downloads the search's two indexes, each once.
 import shownIndexUrl from 'virtual:search-index'
-import { AnswerSearch } from '../../lessons/search/answer-search'
-import { fetchSiteFile } from '../../site/site-files'
+import { fetchSiteFile } from '#page-loader/site-files'
+import { AnswerSearch } from '#teaching/lessons/search/answer-search'
 
 let shown: Promise<AnswerSearch> | undefined
 let manual: Promise<AnswerSearch | undefined> | undefined

@@ -1,4 +1,4 @@
-import type { TrafficResponse } from '../../lab/commands/commands'
+import type { TrafficResponse } from '#engine/lab/commands/commands'
 import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'
 

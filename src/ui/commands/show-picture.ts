@@ -1,10 +1,10 @@
 // Shows the picture of a manifest's field: a close-up, a rule's wires, or a role's permissions.
 
-import type { KubeObject } from '../../api/object'
-import { type FieldPicture, pictureOf } from '../../explain/references/field-pictures'
-import type { FieldPath } from '../../lab/diagnosis/diagnosis'
-import type { CloseUp, RuleMark, StageDirection } from '../../lab/lessons/stage-direction'
-import { jsonEqual } from '../../std/json-equal'
+import type { KubeObject } from '#engine/api/object'
+import { type FieldPicture, pictureOf } from '#engine/explain/references/field-pictures'
+import type { FieldPath } from '#engine/lab/diagnosis/diagnosis'
+import type { CloseUp, RuleMark, StageDirection } from '#engine/lab/lessons/stage-direction'
+import { jsonEqual } from '#engine/std/json-equal'
 import { supports } from '../session/capabilities'
 import { subjectOf, targetOfObject } from '../session/objects/object-path'
 import type { Session } from '../session/owners/session'

@@ -1,8 +1,8 @@
 // The actions for claims, for the storage backend, and for a dead node that keeps its disks.
 
 import { CircleCheck, CircleOff, HardDrive, Hourglass, Maximize2, Unplug } from 'lucide-react'
-import { classNameOf } from '../../api/storage/claims'
-import type { LabCommand } from '../../lab/commands/commands'
+import { classNameOf } from '#engine/api/storage/claims'
+import type { LabCommand } from '#engine/lab/commands/commands'
 import { readyStatusOf } from '../kinds/machine/state'
 import { needing } from '../session/capabilities'
 import { partsOfPath, subjectOfPath } from '../session/objects/object-path'

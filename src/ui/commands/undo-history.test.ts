@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest'
-import type { KubeObject } from '../../api/object'
-import type { ApiRequest } from '../../client/request'
+import type { KubeObject } from '#engine/api/object'
+import type { ApiRequest } from '#engine/client/request'
 import { lab } from '../kinds/machine/lab-fixture'
 import type { Page } from '../session/owners/page'
 import { pageFixture, sessionFixture } from '../session/owners/session-fixture'

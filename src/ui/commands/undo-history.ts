@@ -1,4 +1,4 @@
-import type { ActionId } from '../../sim/actions'
+import type { ActionId } from '#engine/sim/actions'
 import { supports } from '../session/capabilities'
 import type { Session } from '../session/owners/session'
 import { sessionStore } from '../session/owners/stores'

@@ -1,11 +1,11 @@
 // Starts, changes and stops the traffic stream that the Visitors card shows.
 
 import { Users } from 'lucide-react'
-import { splitKey } from '../../api/object'
-import { anyWorker } from '../../lab/commands/commands'
-import type { Entrance } from '../../lab/entrances/entrances'
-import { otherUrlsOf, serviceUrl } from '../../lab/entrances/entrances'
-import type { TrafficState } from '../../lab/state'
+import { splitKey } from '#engine/api/object'
+import { anyWorker } from '#engine/lab/commands/commands'
+import type { Entrance } from '#engine/lab/entrances/entrances'
+import { otherUrlsOf, serviceUrl } from '#engine/lab/entrances/entrances'
+import type { TrafficState } from '#engine/lab/state'
 import type { MenuGroups } from '../base/controls/menu-button'
 import { isEmbedded } from '../base/modes/embedded'
 import { SECOND } from '../base/time'

@@ -1,4 +1,4 @@
-import { withWorkersOf } from '../../lessons/examples/example'
+import { withWorkersOf } from '#teaching/lessons/examples/example'
 import { inGroup, type PageAction } from '../commands/action'
 import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'
@@ -151,7 +151,7 @@ export function editorActions(page: Page): readonly PageAction[] {
  */
 export async function exampleActions({ page, lab }: Session): Promise<readonly PageAction[]> {
   if (hidesExamples(page)) return []
-  const { examples } = await import('../../lessons/examples/catalog')
+  const { examples } = await import('#teaching/lessons/examples/catalog')
   return examples.map((example) => ({
     id: `example ${example.id}`,
     label: `Open example: ${example.title}`,

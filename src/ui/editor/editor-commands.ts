@@ -1,4 +1,4 @@
-import type { Example } from '../../lessons/examples/example'
+import type { Example } from '#teaching/lessons/examples/example'
 import type { Page } from '../session/owners/page'
 import { showManifest } from '../session/view/panel-order'
 import { notify, openDialog } from '../session/view/ui-state'

@@ -1,6 +1,6 @@
 import { ChevronDown, FlaskConical, Package, Play, Plus } from 'lucide-react'
-import type { HomeChart } from '../../lab/inspections/charts'
-import { demoManifest } from '../../lessons/demo/manifest'
+import type { HomeChart } from '#engine/lab/inspections/charts'
+import { demoManifest } from '#teaching/lessons/demo/manifest'
 import { Button } from '../base/controls/button'
 import { MenuButton } from '../base/controls/menu-button'
 import { Tip } from '../base/controls/tip'

@@ -1,5 +1,5 @@
-import { type KubeObject, keyOf } from '../../api/object'
-import type { MachineState } from '../../lab/state'
+import { type KubeObject, keyOf } from '#engine/api/object'
+import type { MachineState } from '#engine/lab/state'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import { pathOf, subjectOfPath } from '../session/objects/object-path'
 import type { Session } from '../session/owners/session'

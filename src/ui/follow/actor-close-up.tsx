@@ -1,7 +1,7 @@
 // Directs the stage during a story, and opens the close-up of each row's actor if the user asks.
 import { useEffect } from 'react'
-import type { StoryRow } from '../../lab/explanations/story'
-import type { CloseUp } from '../../lab/lessons/stage-direction'
+import type { StoryRow } from '#engine/lab/explanations/story'
+import type { CloseUp } from '#engine/lab/lessons/stage-direction'
 import { Toggle } from '../base/controls/toggle'
 import { targetOfObject } from '../session/objects/object-path'
 import { usePage } from '../session/owners/contexts'

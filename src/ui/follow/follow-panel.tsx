@@ -1,7 +1,7 @@
 import './follow.css'
 import { ArrowLeft, ArrowRight, Play, Square } from 'lucide-react'
 import { useEffect } from 'react'
-import type { StoryRequest } from '../../lab/explanations/story'
+import type { StoryRequest } from '#engine/lab/explanations/story'
 import { Button } from '../base/controls/button'
 import { CloseButton } from '../base/controls/close-button'
 import { stepStory } from '../commands/story'

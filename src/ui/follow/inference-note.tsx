@@ -1,5 +1,5 @@
-import { EVENTS, PODS } from '../../api/resources'
-import type { Story } from '../../lab/explanations/story'
+import { EVENTS, PODS } from '#engine/api/resources'
+import type { Story } from '#engine/lab/explanations/story'
 import { useBlindSpot } from '../kinds/cluster/visibility'
 
 /** The note above a story of a real cluster: that it is inferred, and why steps may be missing. */

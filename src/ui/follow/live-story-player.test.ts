@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Story, StoryRow } from '../../lab/explanations/story'
+import type { Story, StoryRow } from '#engine/lab/explanations/story'
 import { stepStory } from '../commands/story'
 import { sessionWith } from '../session/owners/session-fixture'
 import { storyStore } from '../session/teaching/story-state'

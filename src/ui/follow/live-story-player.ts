@@ -1,4 +1,4 @@
-import type { StoryRequest } from '../../lab/explanations/story'
+import type { StoryRequest } from '#engine/lab/explanations/story'
 import { storyControlStore } from '../commands/story'
 import type { Session } from '../session/owners/session'
 import type { Store } from '../session/owners/stores'

@@ -1,4 +1,4 @@
-import type { NextRowResult, Story, StoryRequest, StoryRow } from '../../lab/explanations/story'
+import type { NextRowResult, Story, StoryRequest, StoryRow } from '#engine/lab/explanations/story'
 import type { StoryMove } from '../commands/story'
 import type { Session } from '../session/owners/session'
 import { pageStore } from '../session/owners/stores'

@@ -1,5 +1,5 @@
 import { Check, Minus, X } from 'lucide-react'
-import type { RequestStage, StepDetails } from '../../lab/explanations/story'
+import type { RequestStage, StepDetails } from '#engine/lab/explanations/story'
 import { ForbiddenHelp } from '../commands/access/forbidden-help'
 
 const ICONS = { passed: Check, refused: X, notReached: Minus } as const

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
-import type { Evidence, FieldChange, StepDetails, StoryRow } from '../../lab/explanations/story'
+import type { Evidence, FieldChange, StepDetails, StoryRow } from '#engine/lab/explanations/story'
 import { useSession } from '../session/owners/contexts'
 import { playbackStore } from './playback-state'
 import { RequestStages } from './request-stages'

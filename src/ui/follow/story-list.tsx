@@ -1,6 +1,6 @@
 import { Check } from 'lucide-react'
 import { useLayoutEffect, useRef } from 'react'
-import type { StoryRow } from '../../lab/explanations/story'
+import type { StoryRow } from '#engine/lab/explanations/story'
 import { Button } from '../base/controls/button'
 import { Unbroken } from '../base/controls/unbroken'
 import { useIsSlow } from '../base/loading/use-is-slow'

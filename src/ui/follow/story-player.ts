@@ -1,8 +1,8 @@
 // Keeps the cluster on the stage at the moment of the story's current row.
 
-import type { StoryRequest, StoryRow } from '../../lab/explanations/story'
-import type { Moment } from '../../lab/runs/moment'
-import type { RunHistory } from '../../lab/runs/run'
+import type { StoryRequest, StoryRow } from '#engine/lab/explanations/story'
+import type { Moment } from '#engine/lab/runs/moment'
+import type { RunHistory } from '#engine/lab/runs/run'
 import { pauseForStory, storyControlStore } from '../commands/story'
 import { openMoment } from '../session/moments/recorded-session'
 import type { Page } from '../session/owners/page'

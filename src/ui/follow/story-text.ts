@@ -1,5 +1,5 @@
 // The Explain panel's own sentences. Those of the rows come from the engine.
-import type { Story, StoryRequest } from '../../lab/explanations/story'
+import type { Story, StoryRequest } from '#engine/lab/explanations/story'
 import { durationText } from '../base/time'
 import type { Playback } from './playback-state'
 

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { KubeObject } from '../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { Button } from '../base/controls/button'
 import { confirmRemoveFinalizer } from '../commands/objects/remove-finalizer'
 import { relatedSources, watchedObjects } from '../kinds/cluster/related'

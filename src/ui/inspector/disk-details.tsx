@@ -1,5 +1,5 @@
 // The inspector's sections about disks: for a claim or volume, a pod, and a machine.
-import type { KubeObject } from '../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { memoryText } from '../kinds/machine/capacity'
 import { type Disk, diskOfObject, disksOf } from '../kinds/storage/disks'
 import { backendDiskOf, diskMismatch } from '../kinds/storage/mismatch'

@@ -1,5 +1,5 @@
 import { Funnel } from 'lucide-react'
-import { shortenEnd } from '../../std/shorten'
+import { shortenEnd } from '#engine/std/shorten'
 import { filterStore } from '../session/view/filter-state'
 import { Breakable, ExpandableList, Hint } from './parts'
 

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { describeApiError } from '../commands/requests'
 import { tableOf } from '../kinds/cluster/related'
 import { supports } from '../session/capabilities'

@@ -2,7 +2,7 @@
 import { act } from 'react'
 import { createRoot } from 'react-dom/client'
 import { beforeEach, expect, it, vi } from 'vitest'
-import type { ApiRequest } from '../../client/request'
+import type { ApiRequest } from '#engine/client/request'
 import { lab } from '../kinds/machine/lab-fixture'
 import { PageProvider } from '../session/owners/page-provider'
 import { sessionFixture } from '../session/owners/session-fixture'

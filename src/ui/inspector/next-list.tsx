@@ -1,5 +1,5 @@
 import { ArrowRight } from 'lucide-react'
-import type { KubeObject } from '../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { whatNext } from '../kinds/cluster/next'
 import { relatedSources } from '../kinds/cluster/related'
 import { timersOf } from '../kinds/cluster/timers'

@@ -1,5 +1,5 @@
-import type { Event } from '../../api/generated/core-v1'
-import { EVENTS } from '../../api/resources'
+import type { Event } from '#engine/api/generated/core-v1'
+import { EVENTS } from '#engine/api/resources'
 import { useBlindSpot } from '../kinds/cluster/visibility'
 import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { comparisonOf, kindOf, statusOf } from '../kinds/built-in-kinds'
 import { diagnosisOf, entryFor, withVerdict, withWarning } from '../kinds/cluster/diagnosis'
 import { relatedSources, relatedTo } from '../kinds/cluster/related'

@@ -1,6 +1,6 @@
 import { Suspense } from 'react'
-import type { Pod } from '../../api/generated/core-v1'
-import type { KubeObject } from '../../api/object'
+import type { Pod } from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
 import { lazyComponent } from '../base/loading/lazy-component'
 import { clockText } from '../base/time'
 import { usePodInspection } from '../session/engine/use-inspection'

@@ -1,8 +1,8 @@
 // The inspector's sections for ServiceAccounts, roles and bindings.
 
 import { useMemo } from 'react'
-import type { ClusterRole, PolicyRule, Subject } from '../../api/generated/rbac-v1'
-import type { KubeObject } from '../../api/object'
+import type { ClusterRole, PolicyRule, Subject } from '#engine/api/generated/rbac-v1'
+import type { KubeObject } from '#engine/api/object'
 import {
   type Binding,
   grantsOf,
@@ -11,8 +11,8 @@ import {
   roleOf,
   serviceAccountUser,
   subjectNamespace,
-} from '../../api/rbac/policy'
-import { CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES } from '../../api/resources'
+} from '#engine/api/rbac/policy'
+import { CLUSTERROLEBINDINGS, CLUSTERROLES, ROLEBINDINGS, ROLES } from '#engine/api/resources'
 import { Button } from '../base/controls/button'
 import { useBlindSpot } from '../kinds/cluster/visibility'
 import { Explanation } from '../marks/explanation'

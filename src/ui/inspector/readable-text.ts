@@ -1,4 +1,4 @@
-import { characterStart } from '../../std/shorten'
+import { characterStart } from '#engine/std/shorten'
 
 const charactersMax = 240
 

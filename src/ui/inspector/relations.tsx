@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { kindOf, statusOf } from '../kinds/built-in-kinds'
 import { findObject, ownedDirectly, relatedSources, relatedTo } from '../kinds/cluster/related'
 import { viewsOf } from '../kinds/cluster/views'

@@ -1,4 +1,4 @@
-import type { Deployment } from '../../api/generated/apps-v1'
+import type { Deployment } from '#engine/api/generated/apps-v1'
 import { imagesOf } from '../kinds/pod/names'
 import { progressText } from '../kinds/workloads/progress'
 import { replicaSet } from '../kinds/workloads/replica-set'

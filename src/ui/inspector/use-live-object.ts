@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { KubeObject } from '../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { useSession } from '../session/owners/contexts'
 import { useValue } from '../session/sources/hooks'
 import { type LiveObjectState, liveObject } from './live-object'

@@ -2,7 +2,7 @@
 
 import { Check } from 'lucide-react'
 import { useStore } from 'zustand'
-import type { StudentClient } from '../../class/student-client'
+import type { StudentClient } from '#teaching/live-class/student-client'
 import { formatCount } from '../base/words'
 
 export const letterOf = (choice: number): string => String.fromCharCode(65 + choice)

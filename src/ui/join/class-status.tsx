@@ -1,6 +1,6 @@
 import { useStore } from 'zustand'
-import { isFinal, type LinkStatus } from '../../class/link'
-import type { StudentClient } from '../../class/student-client'
+import { isFinal, type LinkStatus } from '#teaching/live-class/link'
+import type { StudentClient } from '#teaching/live-class/student-client'
 import { Button } from '../base/controls/button'
 import { reconnect } from './memberships'
 

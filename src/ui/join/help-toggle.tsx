@@ -1,6 +1,6 @@
 import { Hand } from 'lucide-react'
 import { useStore } from 'zustand'
-import type { StudentClient } from '../../class/student-client'
+import type { StudentClient } from '#teaching/live-class/student-client'
 import { Button } from '../base/controls/button'
 
 export function HelpToggle({ client }: { readonly client: StudentClient }) {

@@ -1,7 +1,7 @@
 import { type FormEvent, useState } from 'react'
-import { normalizeCode } from '../../class/code'
-import { NAME_LENGTH_MAX } from '../../class/limits'
-import type { Membership } from '../../class/membership'
+import { normalizeCode } from '#teaching/live-class/code'
+import { NAME_LENGTH_MAX } from '#teaching/live-class/limits'
+import type { Membership } from '#teaching/live-class/membership'
 import { Button } from '../base/controls/button'
 import { membershipFor } from '../base/modes/class-members'
 

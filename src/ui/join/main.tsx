@@ -3,9 +3,9 @@ import '../base/theme/theme.css'
 import './class.css'
 import { createRoot } from 'react-dom/client'
 import { create } from 'zustand'
-import { normalizeCode } from '../../class/code'
-import type { Membership } from '../../class/membership'
-import type { StudentClient } from '../../class/student-client'
+import { normalizeCode } from '#teaching/live-class/code'
+import type { Membership } from '#teaching/live-class/membership'
+import type { StudentClient } from '#teaching/live-class/student-client'
 import {
   findMembership,
   membershipFor,

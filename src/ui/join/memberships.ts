@@ -1,9 +1,9 @@
 // A student's connection to the class.
 
-import { CODE_LENGTH, randomCode } from '../../class/code'
-import type { Membership } from '../../class/membership'
-import { RELAY_PATH } from '../../class/messages'
-import { type Playground, StudentClient } from '../../class/student-client'
+import { CODE_LENGTH, randomCode } from '#teaching/live-class/code'
+import type { Membership } from '#teaching/live-class/membership'
+import { RELAY_PATH } from '#teaching/live-class/messages'
+import { type Playground, StudentClient } from '#teaching/live-class/student-client'
 import { findMembership, scopeOf, writeMembership } from '../base/modes/class-members'
 import { readSetting, writeSetting } from '../base/saved-data'
 

@@ -1,6 +1,6 @@
 // The ways back to a student's seat: on this computer, and from another one.
 import { useRef, useState } from 'react'
-import type { Membership } from '../../class/membership'
+import type { Membership } from '#teaching/live-class/membership'
 import { Button } from '../base/controls/button'
 import { carryProgress } from '../base/modes/carried-progress'
 import { findMembership, readMemberships, scopeOf } from '../base/modes/class-members'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { useStore } from 'zustand'
-import type { StudentClient } from '../../class/student-client'
+import type { StudentClient } from '#teaching/live-class/student-client'
 import { Button } from '../base/controls/button'
 import { scopeOf } from '../base/modes/class-members'
 import { navigateAs } from '../base/modes/tab-student'

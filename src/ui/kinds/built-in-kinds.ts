@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { customKindFor, groupKindOf } from '../session/objects/object-path'
 import { generationRow, hasUnobservedGeneration } from './cluster/comparison'
 import type { Comparison, Kind, RelatedObjects, Status } from './kind'

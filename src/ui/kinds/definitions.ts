@@ -1,7 +1,7 @@
 // Finds the definition of each noun on the stage in the table of terms.
 
-import { typeOf } from '../../explain/references/object-type'
-import { terms } from '../../lessons/terms/terms'
+import { typeOf } from '#engine/explain/references/object-type'
+import { terms } from '#teaching/lessons/terms/terms'
 import { kindOfPlural, partsOfPath, pathOfSubject } from '../session/objects/object-path'
 import type { Session } from '../session/owners/session'
 import type { Subject } from '../session/subject'

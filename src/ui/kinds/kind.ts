@@ -1,7 +1,7 @@
-import type { Pod, PodTemplateSpec } from '../../api/generated/core-v1'
-import type { KubeObject, ResourceRef } from '../../api/object'
-import type { StorageObjects } from '../../explain/storage/storage-objects'
-import type { LabState } from '../../lab/state'
+import type { Pod, PodTemplateSpec } from '#engine/api/generated/core-v1'
+import type { KubeObject, ResourceRef } from '#engine/api/object'
+import type { StorageObjects } from '#engine/explain/storage/storage-objects'
+import type { LabState } from '#engine/lab/state'
 import type { Subject } from '../session/subject'
 import type { ServiceEndpoint } from './service/endpoints'
 

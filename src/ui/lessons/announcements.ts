@@ -1,4 +1,4 @@
-import { plainText } from '../../lessons/format/plain-text'
+import { plainText } from '#teaching/lessons/format/plain-text'
 import { type OpenLesson, phaseOf, stepOf } from '../session/teaching/open-lesson'
 import { announce } from '../session/view/announce'
 

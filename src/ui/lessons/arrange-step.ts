@@ -1,6 +1,6 @@
 // Opens the panels that a step needs. The user's own changes stay until the next step.
 
-import { isGesture, movesOf } from '../../lessons/format/moves'
+import { isGesture, movesOf } from '#teaching/lessons/format/moves'
 import { belowThreeColumns, small } from '../base/window-width'
 import { findIdleShell } from '../commands/shell/shell-keyboard'
 import { shellStore } from '../commands/shell/shell-state'

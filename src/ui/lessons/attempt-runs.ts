@@ -1,8 +1,8 @@
 // The stored runs in which the user continues a lesson: one for each `Start`. Replacing or losing one
 // loses no earned step, because those have proofs of their own.
-import type { Lesson } from '../../lessons/format/lesson'
-import { revisionOf } from '../../lessons/format/revision'
-import { originOf } from '../../lessons/play/start'
+import type { Lesson } from '#teaching/lessons/format/lesson'
+import { revisionOf } from '#teaching/lessons/format/revision'
+import { originOf } from '#teaching/lessons/play/start'
 import type { Page } from '../session/owners/page'
 import { flushRun } from '../session/runs/persist-run'
 import { deleteProofs } from '../session/runs/proofs'

@@ -3,7 +3,7 @@ import {
   type Course as CatalogCourse,
   type CatalogLesson,
   courses as catalog,
-} from '../../lessons/catalog'
+} from '#teaching/lessons/catalog'
 import type { Page } from '../session/owners/page'
 import { lessonStore } from '../session/teaching/open-lesson'
 import { openLesson } from './opening'

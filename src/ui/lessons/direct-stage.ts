@@ -1,5 +1,5 @@
 // Computes the stage's direction from the open step's `Show`.
-import { directionOf } from '../../lessons/play/direction'
+import { directionOf } from '#teaching/lessons/play/direction'
 import { directLesson } from '../commands/direct-lesson'
 import type { Page } from '../session/owners/page'
 import { computedStore } from '../session/owners/stores'

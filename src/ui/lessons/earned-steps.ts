@@ -1,10 +1,10 @@
 // A step is earned if it has a proof. The lesson's menu and Save result both read the proofs.
 
-import type { RunFile } from '../../lab/runs/run-file'
-import { revisionOf } from '../../lessons/format/revision'
-import { stepsBegunIn, stepsPlayedIn } from '../../lessons/results/run-steps'
-import { findRevision } from '../../lessons/revisions'
-import { jsonEqual } from '../../std/json-equal'
+import type { RunFile } from '#engine/lab/runs/run-file'
+import { jsonEqual } from '#engine/std/json-equal'
+import { revisionOf } from '#teaching/lessons/format/revision'
+import { stepsBegunIn, stepsPlayedIn } from '#teaching/lessons/results/run-steps'
+import { findRevision } from '#teaching/lessons/revisions'
 import { SECOND } from '../base/time'
 import type { Page } from '../session/owners/page'
 import { findProof, type Proof, proofsOf, putProof, readProofs } from '../session/runs/proofs'

@@ -1,7 +1,7 @@
 // What the user can do within the open step. `opening.ts` moves between steps and lessons.
-import type { Move, Script, Text } from '../../lessons/format/lesson'
-import { filesOf, isGesture, movesOf, solutionMoves } from '../../lessons/format/moves'
-import { revisionOf } from '../../lessons/format/revision'
+import type { Move, Script, Text } from '#teaching/lessons/format/lesson'
+import { filesOf, isGesture, movesOf, solutionMoves } from '#teaching/lessons/format/moves'
+import { revisionOf } from '#teaching/lessons/format/revision'
 import { storyControlStore } from '../commands/story'
 import { isFastForwarding } from '../session/engine/clock-mode'
 import type { Page } from '../session/owners/page'

@@ -1,8 +1,8 @@
 // Opens a lesson's file blocks as editor tabs. The terminal writes tabs to disk before each command.
 
-import type { Lesson, LessonFile } from '../../lessons/format/lesson'
-import { filesOf, stepFiles } from '../../lessons/format/moves'
-import { changesBetween } from '../../std/diff'
+import { changesBetween } from '#engine/std/diff'
+import type { Lesson, LessonFile } from '#teaching/lessons/format/lesson'
+import { filesOf, stepFiles } from '#teaching/lessons/format/moves'
 import { readTabFiles } from '../commands/shell/tab-files'
 import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'

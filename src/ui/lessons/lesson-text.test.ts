@@ -1,10 +1,10 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { parseMarkdown, toText } from '../../lessons/format/markdown'
-import { movesOf } from '../../lessons/format/moves'
-import { parseLesson } from '../../lessons/format/parse-lesson'
-import { withoutSolutions } from '../../lessons/format/without-solutions'
+import { parseMarkdown, toText } from '#teaching/lessons/format/markdown'
+import { movesOf } from '#teaching/lessons/format/moves'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
+import { withoutSolutions } from '#teaching/lessons/format/without-solutions'
 import { LessonText, Listing } from './lesson-text'
 
 it('wraps a command between its words, and keeps flags and quoted words together', () => {

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noArrayIndexKey: a lesson's text never changes order
 import './lesson-text.css'
 import type { ReactNode } from 'react'
-import type { Block, Inline, Move, Text } from '../../lessons/format/lesson'
+import type { Block, Inline, Move, Text } from '#teaching/lessons/format/lesson'
 import { BrowserLink } from './browser-link'
 
 interface Props {

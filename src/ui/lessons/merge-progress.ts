@@ -1,4 +1,4 @@
-import { jsonEqual } from '../../std/json-equal'
+import { jsonEqual } from '#engine/std/json-equal'
 import {
   betterScore,
   type LessonProgress,

@@ -1,5 +1,5 @@
 import { Check, FileCode, Hourglass, Play, Pointer, Square } from 'lucide-react'
-import type { LessonFile, Move, Script, Text } from '../../lessons/format/lesson'
+import type { LessonFile, Move, Script, Text } from '#teaching/lessons/format/lesson'
 import { Button } from '../base/controls/button'
 import { small } from '../base/window-width'
 import { usePage } from '../session/owners/contexts'

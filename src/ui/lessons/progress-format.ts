@@ -1,8 +1,8 @@
 // The stored format of the user's progress. Format 2 added the revisions: format 1 has only a run's
 // id in `runs`. Format 3 added `variant`, `predictedIn` and the fields of exams.
-import { type AttemptReport, parseAttemptReport } from '../../lessons/exam/attempt'
-import { type ClassRules, parseRules } from '../../lessons/exam/class-rules'
-import { variantOf } from '../../lessons/format/variant-number'
+import { type AttemptReport, parseAttemptReport } from '#teaching/lessons/exam/attempt'
+import { type ClassRules, parseRules } from '#teaching/lessons/exam/class-rules'
+import { variantOf } from '#teaching/lessons/format/variant-number'
 
 export const PROGRESS_FORMAT = 3
 

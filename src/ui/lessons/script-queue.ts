@@ -1,6 +1,6 @@
 // Types a lesson's scripts into the terminal, one after another and one line at each prompt.
 
-import type { Move, Script } from '../../lessons/format/lesson'
+import type { Move, Script } from '#teaching/lessons/format/lesson'
 import { small } from '../base/window-width'
 import { findIdleShell, typeLines } from '../commands/shell/shell-keyboard'
 import { shellStore } from '../commands/shell/shell-state'

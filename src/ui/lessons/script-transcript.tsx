@@ -1,5 +1,5 @@
 import { Fragment, useEffect, useRef } from 'react'
-import type { Script } from '../../lessons/format/lesson'
+import type { Script } from '#teaching/lessons/format/lesson'
 import { commandOutputsStore } from './command-output'
 import { Listing } from './lesson-text'
 

@@ -1,4 +1,4 @@
-import { findLesson } from '../../lessons/catalog'
+import { findLesson } from '#teaching/lessons/catalog'
 import type { LessonSource } from '../session/teaching/open-lesson'
 
 /** Undefined if no built-in lesson has that id. */

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import type { Move, Text } from '../../lessons/format/lesson'
-import { choiceLetter } from '../../lessons/predictions/solution'
+import type { Move, Text } from '#teaching/lessons/format/lesson'
+import { choiceLetter } from '#teaching/lessons/predictions/solution'
 import { usePage } from '../session/owners/contexts'
 import { type OpenLesson, phaseOf, stepOf } from '../session/teaching/open-lesson'
 import { answerQuestion } from './lesson-actions'

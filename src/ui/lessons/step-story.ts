@@ -1,7 +1,7 @@
 // What the user did in a step, as the captions record it, and what that caused.
 import { useSyncExternalStore } from 'react'
-import type { StoryAnchor } from '../../lab/explanations/story'
-import type { LabChannel } from '../../lab/lab'
+import type { StoryAnchor } from '#engine/lab/explanations/story'
+import type { LabChannel } from '#engine/lab/lab'
 import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
 import type { OpenLesson } from '../session/teaching/open-lesson'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { findLesson } from '../../lessons/catalog'
-import { parseLesson } from '../../lessons/format/parse-lesson'
+import { findLesson } from '#teaching/lessons/catalog'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
 import { workOf } from './step-work'
 
 const watching = { file: undefined, needsTyping: false, needsTerminal: false }

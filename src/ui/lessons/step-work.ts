@@ -1,6 +1,6 @@
 // What the user mostly does in a step, which decides the layout.
-import type { Inline, Lesson, LessonFile, Text } from '../../lessons/format/lesson'
-import { filesOf, isGesture, movesOf, stepFiles } from '../../lessons/format/moves'
+import type { Inline, Lesson, LessonFile, Text } from '#teaching/lessons/format/lesson'
+import { filesOf, isGesture, movesOf, stepFiles } from '#teaching/lessons/format/moves'
 
 /** A longer file is shown only in its tab, because it would push the instructions out of view. */
 export const LISTED_LINES_MAX = 8

@@ -1,5 +1,5 @@
 // Moves a lesson's runs between browser storage and files.
-import type { RunFile } from '../../lab/runs/run-file'
+import type { RunFile } from '#engine/lab/runs/run-file'
 import type { Session } from '../session/owners/session'
 import { findRun, outcomeOf, pastOf, putRun } from '../session/runs/storage'
 import { THIS_BUILD } from '../session/runs/this-build'

@@ -1,5 +1,5 @@
 // Chooses the lesson or challenge that the page offers next.
-import { findRevision } from '../../lessons/revisions'
+import { findRevision } from '#teaching/lessons/revisions'
 import { type LessonProgress, lessonProgressOf, type Progress } from './progress-format'
 
 interface Candidate {

@@ -1,6 +1,6 @@
 // Sets a step's cluster up in the background, and then puts it on the stage.
 
-import type { Problem } from '../../lessons/format/lesson'
+import type { Problem } from '#teaching/lessons/format/lesson'
 import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'
 import { postponedRunStore } from '../session/runs/postponed-run'

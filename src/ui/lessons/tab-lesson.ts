@@ -1,5 +1,5 @@
 // The open lesson in `sessionStorage`, from which a reloaded page continues it.
-import { variantOf } from '../../lessons/format/variant-number'
+import { variantOf } from '#teaching/lessons/format/variant-number'
 import { storageKey } from '../base/saved-data'
 import { sessionItems } from '../base/session-items'
 import {

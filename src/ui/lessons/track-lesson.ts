@@ -1,6 +1,6 @@
 // Keeps the open lesson in step with its run, and runs the effects of its changes.
 
-import type { StepStatus } from '../../lab/lessons/lesson-step'
+import type { StepStatus } from '#engine/lab/lessons/lesson-step'
 import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'
 import { perPage } from '../session/owners/stores'

@@ -1,7 +1,7 @@
 // Chooses the variant in which a lesson opens.
-import { variantOfAttempt } from '../../lessons/exam/attempt'
-import { parseVariant } from '../../lessons/format/parse-variant'
-import { firstVariant, variantFor } from '../../lessons/format/variant-number'
+import { variantOfAttempt } from '#teaching/lessons/exam/attempt'
+import { parseVariant } from '#teaching/lessons/format/parse-variant'
+import { firstVariant, variantFor } from '#teaching/lessons/format/variant-number'
 import { randomUuid } from '../base/random-uuid'
 import type { Page } from '../session/owners/page'
 import { lessonStore, type OpenLesson } from '../session/teaching/open-lesson'

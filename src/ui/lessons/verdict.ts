@@ -1,7 +1,8 @@
 // Decides whether a finished step's prediction is judged, or the experiment differed.
-import { startEngine } from '../../hosts/engine/client'
-import type { Caption } from '../../lab/explanations/caption'
-import { actionsIn, describeDifference } from '../../lessons/predictions/actions'
+
+import type { Caption } from '#engine/lab/explanations/caption'
+import { startEngine } from '#hosts/worker/client'
+import { actionsIn, describeDifference } from '#teaching/lessons/predictions/actions'
 import {
   answerIn,
   findSolution,
@@ -9,7 +10,7 @@ import {
   isAsIntended,
   recordedAnswer,
   trueChoices,
-} from '../../lessons/predictions/solution'
+} from '#teaching/lessons/predictions/solution'
 import { pageStore, perSession } from '../session/owners/stores'
 import type { OpenLesson } from '../session/teaching/open-lesson'
 

@@ -1,5 +1,5 @@
-import type { StepStatus } from '../../lab/lessons/lesson-step'
-import type { LabState } from '../../lab/state'
+import type { StepStatus } from '#engine/lab/lessons/lesson-step'
+import type { LabState } from '#engine/lab/state'
 
 /** The virtual time after the first action at which the step offers a faster clock, in microseconds. */
 const SLOW_AFTER = 6_000_000

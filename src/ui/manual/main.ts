@@ -1,7 +1,7 @@
 // The manual's search, whose results take the article's place. `src/tools/manual` writes the HTML.
 import './manual.css'
-import { AnswerSearch } from '../../lessons/search/answer-search'
-import type { Answer } from '../../lessons/search/search-index'
+import { AnswerSearch } from '#teaching/lessons/search/answer-search'
+import type { Answer } from '#teaching/lessons/search/search-index'
 
 const RESULTS_MAX = 20
 

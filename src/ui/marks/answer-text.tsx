@@ -1,5 +1,5 @@
 import { BookText, GraduationCap, Play } from 'lucide-react'
-import type { Answer } from '../../lessons/search/search-index'
+import type { Answer } from '#teaching/lessons/search/search-index'
 
 const KINDS = {
   example: [Play, 'Example'],

@@ -1,5 +1,5 @@
-import type { AutoscalerReport } from '../../api/autoscaler-report'
-import type { HorizontalPodAutoscaler } from '../../api/generated/autoscaling-v2'
+import type { AutoscalerReport } from '#engine/api/autoscaler-report'
+import type { HorizontalPodAutoscaler } from '#engine/api/generated/autoscaling-v2'
 import {
   currentOutlook,
   type Outlook,

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
-import type { Node } from '../../api/generated/core-v1'
-import type { BalancerTargetState, EtcdState, MachineState } from '../../lab/state'
+import type { Node } from '#engine/api/generated/core-v1'
+import type { BalancerTargetState, EtcdState, MachineState } from '#engine/lab/state'
 import { shownMachineView, withoutHiddenLinks } from '../kinds/cluster/symptoms'
 import { reportedComponentsOn, viewsOf } from '../kinds/cluster/views'
 import {

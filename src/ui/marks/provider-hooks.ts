@@ -1,4 +1,4 @@
-import type { ProviderState } from '../../lab/state'
+import type { ProviderState } from '#engine/lab/state'
 import { useLab } from '../session/sources/hooks'
 
 /** Returns the state of the cluster's cloud provider. Undefined on bare metal. */

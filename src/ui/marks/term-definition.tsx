@@ -1,4 +1,4 @@
-import type { Term } from '../../lessons/terms/term'
+import type { Term } from '#teaching/lessons/terms/term'
 
 /** The search's answer to a question such as “What is a Service?”. */
 export function TermDefinition({ term }: { readonly term: Term }) {

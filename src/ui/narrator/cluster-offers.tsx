@@ -1,10 +1,15 @@
 // What the narrator says about the cluster: the latest action's report, or else its status or a caption.
 
 import { Suspense, useEffect, useRef, useState } from 'react'
-import type { Pod } from '../../api/generated/core-v1'
-import { textAt } from '../../lab/explanations/caption'
-import { type ActionReport, fitLine, type Problem, placesText } from '../../lab/explanations/result'
-import type { LabState } from '../../lab/state'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { textAt } from '#engine/lab/explanations/caption'
+import {
+  type ActionReport,
+  fitLine,
+  type Problem,
+  placesText,
+} from '#engine/lab/explanations/result'
+import type { LabState } from '#engine/lab/state'
 import { lazyComponent } from '../base/loading/lazy-component'
 import { useIsSlow } from '../base/loading/use-is-slow'
 import { SECOND } from '../base/time'

@@ -1,4 +1,4 @@
-import type { CaptionTone } from '../../lab/explanations/caption'
+import type { CaptionTone } from '#engine/lab/explanations/caption'
 import type { ActivityItem } from '../kinds/activity/item'
 
 const PRIORITY: { readonly [tone in CaptionTone]: number } = {

@@ -1,4 +1,4 @@
-import { entryOf, machineId } from '../../lab/diagnosis/diagnosis'
+import { entryOf, machineId } from '#engine/lab/diagnosis/diagnosis'
 import { formatCount, pluralize } from '../base/words'
 import {
   cancelDrain,

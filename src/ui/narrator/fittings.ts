@@ -1,5 +1,5 @@
 // The ways to show a message in the narrator's fixed height.
-import { sentencesOf } from '../../lab/explanations/result'
+import { sentencesOf } from '#engine/lab/explanations/result'
 import type { Message } from '../session/view/offer'
 
 /** Returns the whole message first. Each later form leaves out more, and a problem's cause goes last. */

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { Deployment } from '../../api/generated/apps-v1'
+import type { Deployment } from '#engine/api/generated/apps-v1'
 import { notifyDone, undoHistoryStore } from '../commands/undo-history'
 import { idOf } from '../kinds/graph/node-id'
 import { type Count, lastCountStore } from '../kinds/workloads/counts'

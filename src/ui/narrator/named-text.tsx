@@ -1,6 +1,6 @@
 // A sentence in which a workload's name has its color, and a name outlines its card when pointed at.
 import { Fragment, useState } from 'react'
-import { type KubeObject, keyOf } from '../../api/object'
+import { type KubeObject, keyOf } from '#engine/api/object'
 import { Unbroken } from '../base/controls/unbroken'
 import { huesOf } from '../kinds/workloads/hues'
 import { Spotlight } from '../marks/spotlight'

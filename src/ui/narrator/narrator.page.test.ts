@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { reportOutage } from '../../site/outage'
+import { reportOutage } from '#page-loader/outage'
 import { web } from '../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../testing/page/page'
 import { textOf } from '../../testing/page/queries'

@@ -1,7 +1,7 @@
 // The messages that every page with a narrator has: the latest notice, a failed Apply and an outage.
 
 import { useState, useSyncExternalStore } from 'react'
-import { currentOutage, subscribeToOutage } from '../../site/outage'
+import { currentOutage, subscribeToOutage } from '#page-loader/outage'
 import { hasOutageLine, outageText } from '../base/loading/outage-notice'
 import { isAccessDenied } from '../commands/access/forbidden-help'
 import { setDialog } from '../commands/dialog-state'

@@ -2,7 +2,7 @@
 import { act } from 'react'
 import { createRoot } from 'react-dom/client'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { ActionReport } from '../../lab/explanations/result'
+import type { ActionReport } from '#engine/lab/explanations/result'
 import { useSteadyProgress } from './use-steady-progress'
 
 beforeEach(() => {

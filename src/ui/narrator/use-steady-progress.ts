@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { type ActionReport, newsKeyOf } from '../../lab/explanations/result'
+import { type ActionReport, newsKeyOf } from '#engine/lab/explanations/result'
 
 const PROGRESS_MIN_MS = 2000
 

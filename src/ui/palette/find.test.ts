@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Pod } from '../../api/generated/core-v1'
+import type { Pod } from '#engine/api/generated/core-v1'
 import type { Session } from '../session/owners/session'
 import { sessionWith } from '../session/owners/session-fixture'
 import { searchCommands } from './find'

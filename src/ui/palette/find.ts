@@ -1,6 +1,6 @@
 // Searches and ranks the commands of the command palette.
 
-import type { Answer } from '../../lessons/search/search-index'
+import type { Answer } from '#teaching/lessons/search/search-index'
 import { readSetting, writeSetting } from '../base/saved-data'
 import type { PageAction } from '../commands/action'
 import { DOUBTFUL_HEADING, type FoundAnswers, openAnswer } from '../commands/answers'

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
-import { actsAsWorker } from '../../lab/machine-roles'
-import { isExam } from '../../lab/spec/spec'
+import { actsAsWorker } from '#engine/lab/machine-roles'
+import { isExam } from '#engine/lab/spec/spec'
 import { ModalDialog } from '../base/controls/modal-dialog'
 import type { PageAction } from '../commands/action'
 import { useAnswers } from '../commands/answers'

@@ -1,5 +1,5 @@
 import { type ReactNode, Suspense, useMemo } from 'react'
-import type { Moment } from '../../lab/runs/moment'
+import type { Moment } from '#engine/lab/runs/moment'
 import { lazyComponent } from '../base/loading/lazy-component'
 import { LessonPlayback, playbackStore } from '../lessons/playback/lesson-playback'
 import { isStory } from '../lessons/playback/playback-state'

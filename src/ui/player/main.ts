@@ -1,7 +1,8 @@
 // The player's entry. Everything else loads when the player first scrolls into view.
-import { type StartEngine, startEngine, startEngineLater } from '../../hosts/engine/client'
-import { defaultSpec } from '../../lab/spec/spec'
-import type { RecordedStory } from '../../lessons/recorded-story'
+
+import { defaultSpec } from '#engine/lab/spec/spec'
+import { type StartEngine, startEngine, startEngineLater } from '#hosts/worker/client'
+import type { RecordedStory } from '#teaching/lessons/recorded-story'
 import { trackModality } from '../base/input/modality'
 import { waitForModuleDownloads } from '../base/loading/module-downloads'
 import { showOutages } from '../base/loading/outage-notice'

@@ -1,5 +1,5 @@
-import type { Lesson } from '../../lessons/format/lesson'
-import { parseLesson } from '../../lessons/format/parse-lesson'
+import type { Lesson } from '#teaching/lessons/format/lesson'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
 import { type ExampleLink, parseExampleLink } from '../base/sharing/example-link'
 import { resolveLessonLink } from '../lessons/homework/resolve-link'
 import type { LessonSource } from '../session/teaching/open-lesson'
@@ -18,7 +18,7 @@ export interface UnplayableLink {
 }
 
 async function resolveExampleLink({ id, step }: ExampleLink): ReturnType<typeof resolveLessonLink> {
-  const source = await (await import('../../lessons/examples/catalog')).loadExample(id)
+  const source = await (await import('#teaching/lessons/examples/catalog')).loadExample(id)
   return typeof source === 'string' ? source : { source, step }
 }
 

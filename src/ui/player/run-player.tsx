@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
-import type { EngineClient } from '../../hosts/engine/client'
-import { defaultSpec } from '../../lab/spec/spec'
+import { defaultSpec } from '#engine/lab/spec/spec'
+import type { EngineClient } from '#hosts/worker/client'
 import { lazyComponent } from '../base/loading/lazy-component'
 import { speedActions } from '../clock/clock-actions'
 import { setSpeed, togglePause } from '../clock/speed'

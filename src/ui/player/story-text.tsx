@@ -1,4 +1,4 @@
-import { withoutMoves } from '../../lessons/format/moves'
+import { withoutMoves } from '#teaching/lessons/format/moves'
 import { LessonText } from '../lessons/lesson-text'
 import { onlyWaits, type PlayedStep } from '../lessons/playback/playback-state'
 import { isStaging, useBegunCommands, useShownCommands } from '../lessons/presenter/commands'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { type Caption, textAt } from '../../lab/explanations/caption'
+import { type Caption, textAt } from '#engine/lab/explanations/caption'
 import { useNews } from '../commands/news'
 import { NoticeText } from '../commands/notice-line'
 import { ActivityAnnouncer } from '../narrator/activity-announcer'

@@ -1,6 +1,6 @@
 // Types remedies into the terminal, and runs the clock until they have taken effect.
-import { FixAll, pollMicros } from '../../transfer/remedies/fix-all'
-import type { Obstacle, Remedy } from '../../transfer/remedies/obstacle'
+import { FixAll, pollMicros } from '#engine/import-export/remedies/fix-all'
+import type { Obstacle, Remedy } from '#engine/import-export/remedies/obstacle'
 import { anySignal } from '../base/any-signal'
 import { FAST_SPEED } from '../commands/clock'
 import { runLab } from '../commands/lab'

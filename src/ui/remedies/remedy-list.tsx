@@ -1,6 +1,6 @@
 import { CircleCheck } from 'lucide-react'
 import { useState } from 'react'
-import type { Obstacle } from '../../transfer/remedies/obstacle'
+import type { Obstacle } from '#engine/import-export/remedies/obstacle'
 import { Button } from '../base/controls/button'
 import { Unbroken } from '../base/controls/unbroken'
 import { formatCount } from '../base/words'

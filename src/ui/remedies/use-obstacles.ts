@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
-import { findObstacles } from '../../transfer/remedies/find-obstacles'
-import type { Obstacle } from '../../transfer/remedies/obstacle'
+import { findObstacles } from '#engine/import-export/remedies/find-obstacles'
+import type { Obstacle } from '#engine/import-export/remedies/obstacle'
 import { useSession } from '../session/owners/contexts'
 import { shareStructure } from '../session/sources/structural-sharing'
 import { appStateOf } from './app-state'

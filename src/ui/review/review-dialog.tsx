@@ -1,7 +1,7 @@
 import { Check, Copy, Server } from 'lucide-react'
 import { useState } from 'react'
 import { Heading } from 'react-aria-components/Heading'
-import type { Attachment } from '../../lab/host/attachment'
+import type { Attachment } from '#engine/lab/host/attachment'
 import { Button } from '../base/controls/button'
 import { ModalDialog } from '../base/controls/modal-dialog'
 import { copyText } from '../base/sharing/clipboard'

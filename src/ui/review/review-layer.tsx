@@ -1,5 +1,5 @@
 import { Suspense } from 'react'
-import type { Attachment } from '../../lab/host/attachment'
+import type { Attachment } from '#engine/lab/host/attachment'
 import { lazyComponent } from '../base/loading/lazy-component'
 import { reviewStore } from '../commands/review/review-state'
 

@@ -1,5 +1,5 @@
 // Only a run's present is stored, so a reload drops what the user has changed in an earlier moment.
-import type { ActionId } from '../../sim/actions'
+import type { ActionId } from '#engine/sim/actions'
 import { perRun } from '../session/owners/stores'
 import { rewindStore } from '../session/runs/rewind'
 import { whatIfStore } from '../session/work/what-if'

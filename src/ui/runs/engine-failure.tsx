@@ -1,5 +1,5 @@
 import { RotateCcw, Save, TriangleAlert } from 'lucide-react'
-import type { RecordedRun } from '../../lab/runs/run'
+import type { RecordedRun } from '#engine/lab/runs/run'
 import { Button } from '../base/controls/button'
 import { usePage } from '../session/owners/contexts'
 import { saveFailedRun } from './save-run'

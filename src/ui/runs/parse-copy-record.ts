@@ -6,8 +6,8 @@ import {
   listOf,
   optional,
   validateFields,
-} from '../../lab/commands/checks'
-import { isPlainObject } from '../../std/plain-object'
+} from '#engine/lab/commands/checks'
+import { isPlainObject } from '#engine/std/plain-object'
 import type { CopyRecord } from '../session/runs/copy-record'
 
 const text: Check = (value) => (typeof value === 'string' ? undefined : 'must be a string')

@@ -1,7 +1,7 @@
 // Helm gzips each revision's record, which hides from a link's compression that the revisions are
 // nearly equal. A link therefore holds the records as JSON between NULs, which a run file never has.
 import { gunzipSync, gzipSync, strFromU8, strToU8 } from 'fflate'
-import { fromByteArray, toByteArray } from '../../std/bytes'
+import { fromByteArray, toByteArray } from '#engine/std/bytes'
 
 const SEPARATOR = '\0'
 /** A Secret's `release`. Its value begins with gzip's magic number, encoded twice as base64. */

@@ -1,4 +1,4 @@
-import type { Outcome, RestoreProblem, RestoreReport } from '../../lab/runs/outcome'
+import type { Outcome, RestoreProblem, RestoreReport } from '#engine/lab/runs/outcome'
 import { formatCount } from '../base/words'
 import { useSession } from '../session/owners/contexts'
 import type { Page } from '../session/owners/page'

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { serializeRun } from '../../lab/runs/run-file'
-import { defaultSpec } from '../../lab/spec/spec'
+import { serializeRun } from '#engine/lab/runs/run-file'
+import { defaultSpec } from '#engine/lab/spec/spec'
 import { readRunFile } from './run-files'
 
 const run = { spec: defaultSpec, inputs: [], time: 20, traceHash: 'ab', objects: [] }

@@ -1,7 +1,7 @@
 // Saves runs to files, and opens them.
 
-import type { RecordedRun } from '../../lab/runs/run'
-import { parseRun, type RunFile, serializeRun } from '../../lab/runs/run-file'
+import type { RecordedRun } from '#engine/lab/runs/run'
+import { parseRun, type RunFile, serializeRun } from '#engine/lab/runs/run-file'
 import { downloadText } from '../base/sharing/download'
 import { readTextFile } from '../base/sharing/text-file'
 import { clockText } from '../base/time'

@@ -1,4 +1,4 @@
-import { type ParsedRun, parseRun, type RunFile, serializeRun } from '../../lab/runs/run-file'
+import { type ParsedRun, parseRun, type RunFile, serializeRun } from '#engine/lab/runs/run-file'
 import type { Session } from '../session/owners/session'
 import { ENGINE_VERSION } from '../session/runs/tab-run'
 import { decodeRunHash, encodeRunHash } from './link'

@@ -1,6 +1,6 @@
 import { Pencil } from 'lucide-react'
 import { useState } from 'react'
-import { describeSize } from '../../lab/spec/listed-nodes'
+import { describeSize } from '#engine/lab/spec/listed-nodes'
 import { Button } from '../base/controls/button'
 import { DeleteButton, type Deletion } from '../base/controls/delete-button'
 import { clockText } from '../base/time'

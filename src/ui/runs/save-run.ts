@@ -1,4 +1,4 @@
-import type { RecordedRun } from '../../lab/runs/run'
+import type { RecordedRun } from '#engine/lab/runs/run'
 import { setDialog } from '../commands/dialog-state'
 import type { Page } from '../session/owners/page'
 import type { Session } from '../session/owners/session'

@@ -1,7 +1,7 @@
 import { Dices } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { managedBy } from '../../lab/spec/presets'
-import { regions } from '../../lab/spec/regions'
+import { managedBy } from '#engine/lab/spec/presets'
+import { regions } from '#engine/lab/spec/regions'
 import {
   type ClusterSpec,
   type ExpanderName,
@@ -12,7 +12,7 @@ import {
   type ProviderName,
   type RuntimeName,
   runtimeNames,
-} from '../../lab/spec/spec'
+} from '#engine/lab/spec/spec'
 import { Button } from '../base/controls/button'
 import { NumberInput, RadioButtons, TextField } from '../base/controls/fields'
 import { Toggle } from '../base/controls/toggle'

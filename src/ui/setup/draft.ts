@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
-import { installerConflict, withoutInstaller } from '../../lab/spec/installer-limits'
-import { formatNodeGroup, parseNodeGroups } from '../../lab/spec/node-groups'
-import { presets, specOf } from '../../lab/spec/presets'
-import { type ClusterSpec, defaultSpec, newClusterDefaults, renewSpec } from '../../lab/spec/spec'
+import { installerConflict, withoutInstaller } from '#engine/lab/spec/installer-limits'
+import { formatNodeGroup, parseNodeGroups } from '#engine/lab/spec/node-groups'
+import { presets, specOf } from '#engine/lab/spec/presets'
+import { type ClusterSpec, defaultSpec, newClusterDefaults, renewSpec } from '#engine/lab/spec/spec'
 import {
   type QuantityField,
   validateSpecQuantity,

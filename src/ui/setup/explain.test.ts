@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { defaultSpec } from '../../lab/spec/spec'
+import { defaultSpec } from '#engine/lab/spec/spec'
 import { scenario } from '../../testing/scenario/scenario'
 import { explainLatency, explainMasters, explainQuorum, latencyMaxMicros } from './explain'
 

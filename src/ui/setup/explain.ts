@@ -1,7 +1,7 @@
 // The sentences in the New cluster dialog that explain the consequences of the chosen spec.
 
-import { hasUntaintedMasters } from '../../lab/spec/installers'
-import { type ClusterSpec, hasApiBalancer, isExam, managedOf } from '../../lab/spec/spec'
+import { hasUntaintedMasters } from '#engine/lab/spec/installers'
+import { type ClusterSpec, hasApiBalancer, isExam, managedOf } from '#engine/lab/spec/spec'
 import { capitalize } from '../base/words'
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven']

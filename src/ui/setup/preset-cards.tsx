@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { Label } from 'react-aria-components/Label'
 import { Radio, RadioGroup } from 'react-aria-components/RadioGroup'
-import { type Preset, presetGroups, presets } from '../../lab/spec/presets'
+import { type Preset, presetGroups, presets } from '#engine/lab/spec/presets'
 import { RadioButtons } from '../base/controls/fields'
 
 /** The presets that the dialog shows before the user asks for more. */

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import type { Node, Pod } from '../../api/generated/core-v1'
-import type { KubeObject } from '../../api/object'
-import { DEPLOYMENTS, INGRESSCLASSES, NODES, PODS } from '../../api/resources'
-import { MachineStateCache } from '../../cluster/observe/machine-state-cache'
-import { presets, specOf } from '../../lab/spec/presets'
-import { millis, minutes, seconds } from '../../sim/time'
+import type { Node, Pod } from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
+import { DEPLOYMENTS, INGRESSCLASSES, NODES, PODS } from '#engine/api/resources'
+import { MachineStateCache } from '#engine/cluster/observe/machine-state-cache'
+import { presets, specOf } from '#engine/lab/spec/presets'
+import { millis, minutes, seconds } from '#engine/sim/time'
 import { type Scenario, scenario } from '../../testing/scenario/scenario'
 
 /** Boots a cluster from a preset and waits until its machines are Ready. */

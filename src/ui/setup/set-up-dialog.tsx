@@ -1,5 +1,5 @@
 import { type FormEvent, useState } from 'react'
-import { type ClusterSpec, mastersMax, workersMax } from '../../lab/spec/spec'
+import { type ClusterSpec, mastersMax, workersMax } from '#engine/lab/spec/spec'
 import { Button } from '../base/controls/button'
 import { DialogFrame } from '../base/controls/dialog-frame'
 import { NumberInput } from '../base/controls/fields'

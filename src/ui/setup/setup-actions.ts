@@ -1,4 +1,4 @@
-import { presets } from '../../lab/spec/presets'
+import { presets } from '#engine/lab/spec/presets'
 import { inGroup, type PageAction } from '../commands/action'
 import type { Page } from '../session/owners/page'
 import { openPreset } from './setup-state'

@@ -1,4 +1,4 @@
-import { PODS } from '../../api/resources'
+import { PODS } from '#engine/api/resources'
 import { isEmbedded } from '../base/modes/embedded'
 import { viewsOf } from '../kinds/cluster/views'
 import { useBlindSpot } from '../kinds/cluster/visibility'

@@ -1,7 +1,7 @@
 // The stage marks a failure where it begins.
 
 import { expect, it } from 'vitest'
-import { demoManifest } from '../../lessons/demo/manifest'
+import { demoManifest } from '#teaching/lessons/demo/manifest'
 import { renderPage, type TestPage } from '../../testing/page/page'
 import { faultsOf } from './focus/machine-faults'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { LabState } from '../../lab/state'
+import type { LabState } from '#engine/lab/state'
 import { renderPage, type TestPage } from '../../testing/page/page'
 import { SECOND } from '../base/time'
 import type { MutableSource } from '../session/sources/mutable-source'

@@ -1,7 +1,7 @@
 // What the stage, the status line and the inspector derive for a real cluster.
 import { describe, expect, it, vi } from 'vitest'
-import type { KubeObject, ResourceRef } from '../../api/object'
-import { ENDPOINTSLICES, NODES, PODS, STORAGECLASSES } from '../../api/resources'
+import type { KubeObject, ResourceRef } from '#engine/api/object'
+import { ENDPOINTSLICES, NODES, PODS, STORAGECLASSES } from '#engine/api/resources'
 import { statusOf } from '../kinds/built-in-kinds'
 import { statusOf as lineOf } from '../kinds/cluster/current-status'
 import { whatNext } from '../kinds/cluster/next'

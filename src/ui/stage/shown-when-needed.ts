@@ -1,8 +1,8 @@
 // Decides when the stage shows DNS and the zones. Most of the time, neither would teach anything.
 
-import { ENDPOINTSLICES } from '../../api/resources'
-import type { RequestCount } from '../../lab/traffic/requests'
-import { groupBy } from '../../std/group-by'
+import { ENDPOINTSLICES } from '#engine/api/resources'
+import type { RequestCount } from '#engine/lab/traffic/requests'
+import { groupBy } from '#engine/std/group-by'
 import { isInFocus } from '../kinds/cluster/focus'
 import { viewsOf } from '../kinds/cluster/views'
 import { blindSpotOf } from '../kinds/cluster/visibility'

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import type { KubeObject } from '../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { lazyKinds } from '../kinds/cluster/lazy-kinds'
 import { podSymptoms } from '../kinds/cluster/symptoms'
 import { lab, machine } from '../kinds/machine/lab-fixture'

@@ -1,8 +1,8 @@
 // Collects what decides the layout of Machines.
 
 import { useMemo } from 'react'
-import type { Pod } from '../../api/generated/core-v1'
-import { isExam, workersMax } from '../../lab/spec/spec'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { isExam, workersMax } from '#engine/lab/spec/spec'
 import { supports } from '../session/capabilities'
 import { useSession } from '../session/owners/contexts'
 import { derive } from '../session/sources/derive'

@@ -1,4 +1,4 @@
-import { humanDuration } from '../../api/machinery/time'
+import { humanDuration } from '#engine/api/machinery/time'
 import { useSession } from '../session/owners/contexts'
 import { timeOf } from '../session/owners/session'
 import { useLab } from '../session/sources/hooks'

@@ -1,5 +1,5 @@
 // The words with which the tree and the tables mark what the page can't see of a real cluster.
-import type { ResourceRef } from '../../api/object'
+import type { ResourceRef } from '#engine/api/object'
 import {
   CRONJOBS,
   DAEMONSETS,
@@ -14,7 +14,7 @@ import {
   REPLICASETS,
   SERVICES,
   STATEFULSETS,
-} from '../../api/resources'
+} from '#engine/api/resources'
 import { formatList } from '../base/words'
 import { blindSpotText } from '../kinds/cluster/visibility'
 import { type AccessByKind, accessTo, isComplete } from '../session/objects/kind-access'

@@ -13,7 +13,7 @@ import {
   TableLoadMoreItem,
 } from 'react-aria-components/Table'
 import { TableLayout, Virtualizer } from 'react-aria-components/Virtualizer'
-import type { ResourceRef } from '../../api/object'
+import type { ResourceRef } from '#engine/api/object'
 import { MarkChip } from '../marks/mark'
 import { useCapability } from '../session/capabilities'
 import { usePage, useSession } from '../session/owners/contexts'

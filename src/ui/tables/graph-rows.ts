@@ -1,7 +1,7 @@
 // The rows of the tables of relations and requests: the text of the stage's wires.
-import { distinctName } from '../../lab/explanations/distinct-names'
-import type { RequestCount, RequestRoute } from '../../lab/traffic/requests'
-import { groupBy } from '../../std/group-by'
+import { distinctName } from '#engine/lab/explanations/distinct-names'
+import type { RequestCount, RequestRoute } from '#engine/lab/traffic/requests'
+import { groupBy } from '#engine/std/group-by'
 import { objectMatcher } from '../kinds/cluster/matcher'
 import { type GraphEdge, type GraphNode, problemText } from '../kinds/graph/graph'
 import { relationSubject } from '../kinds/graph/relation-subject'

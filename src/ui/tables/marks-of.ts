@@ -1,5 +1,5 @@
 // The status marks (icon, color and label) of the rows in the tree and the tables.
-import type { MachineState } from '../../lab/state'
+import type { MachineState } from '#engine/lab/state'
 import type { ComponentView } from '../kinds/machine/components'
 import type { MachineView } from '../kinds/machine/state'
 import type { ContainerView } from '../kinds/pod/container-view'

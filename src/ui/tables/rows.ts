@@ -1,11 +1,11 @@
 // The rows of the tables of machines, pods, Services, workloads, disks and events.
 
-import type { Node, Pod, Service } from '../../api/generated/core-v1'
-import { type KubeObject, keyOf } from '../../api/object'
-import { ENDPOINTSLICES, NODES, PODS } from '../../api/resources'
-import { POD_PRINTER } from '../../api/tables/pod'
-import { balancerAddresses } from '../../lab/entrances/addresses'
-import type { CaptionTone } from '../../lab/explanations/caption'
+import type { Node, Pod, Service } from '#engine/api/generated/core-v1'
+import { type KubeObject, keyOf } from '#engine/api/object'
+import { ENDPOINTSLICES, NODES, PODS } from '#engine/api/resources'
+import { POD_PRINTER } from '#engine/api/tables/pod'
+import { balancerAddresses } from '#engine/lab/entrances/addresses'
+import type { CaptionTone } from '#engine/lab/explanations/caption'
 import { clockText, microsOf } from '../base/time'
 import { activityOf } from '../kinds/activity/activity-of'
 import { itemOfEvent } from '../kinds/activity/event-item'

@@ -1,5 +1,5 @@
-import { controllerOf, type KubeObject } from '../../api/object'
-import type { Entry } from '../../lab/diagnosis/diagnosis'
+import { controllerOf, type KubeObject } from '#engine/api/object'
+import type { Entry } from '#engine/lab/diagnosis/diagnosis'
 import { kindOf, statusWithoutRelated } from '../kinds/built-in-kinds'
 import { diagnosisOf, entryFor, withVerdict } from '../kinds/cluster/diagnosis'
 import type { Tone } from '../kinds/kind'

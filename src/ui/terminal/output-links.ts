@@ -1,5 +1,5 @@
 import type { IBuffer, ILink, ILinkProvider, Terminal } from '@xterm/xterm'
-import { keyOf } from '../../api/object'
+import { keyOf } from '#engine/api/object'
 import { openBrowser } from '../commands/browser/browser-commands'
 import { isSimulatedUrl } from '../commands/browser/simulated-url'
 import { goTo } from '../commands/go-to'

@@ -1,5 +1,5 @@
-import { isComplete } from '../../userland/shell/language/source'
-import { continuationPrompt, prompt, withoutTypography } from '../../workshops/format/prompts'
+import { isComplete } from '#engine/userland/shell/language/source'
+import { continuationPrompt, prompt, withoutTypography } from '#teaching/workshops/format/prompts'
 
 /**
  * A longer command takes the rest of the paste, because parsing it again after each line would block

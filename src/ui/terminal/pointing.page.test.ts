@@ -1,7 +1,7 @@
 // The stage outlines what kubectl printed, and draws its open streams.
 
 import { expect, it } from 'vitest'
-import exam from '../../lessons/exam/testdata/sample.md?raw'
+import exam from '../../teaching/lessons/exam/testdata/sample.md?raw'
 import { renderPage, type TestPage } from '../../testing/page/page'
 import { openLesson } from '../lessons/opening'
 import { ownLesson } from '../lessons/sources'

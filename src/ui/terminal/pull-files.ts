@@ -1,6 +1,6 @@
 // Copies into the editor's tabs what commands have done to the user's files (SW11).
-import { type ChangedFile, digestOf } from '../../lab/inspections/charts'
-import { mergeEdits } from '../../std/merge-edits'
+import { type ChangedFile, digestOf } from '#engine/lab/inspections/charts'
+import { mergeEdits } from '#engine/std/merge-edits'
 import { syncedTabContents } from '../commands/shell/synced-tab-contents'
 import type { Session } from '../session/owners/session'
 

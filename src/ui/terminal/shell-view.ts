@@ -1,6 +1,6 @@
 import type { Terminal } from '@xterm/xterm'
-import type { TextToEdit } from '../../client/connection'
-import { expandHistory } from '../../userland/shell/language/history-expansion'
+import type { TextToEdit } from '#engine/client/connection'
+import { expandHistory } from '#engine/userland/shell/language/history-expansion'
 import { PromptDetector } from '../commands/shell/prompt-detector'
 import { ShellConnection } from '../commands/shell/shell-connection'
 import { shellHistoryStore } from '../commands/shell/shell-history'

@@ -1,5 +1,5 @@
 // The timeline's thin band, and the labels of one incident above it.
-import type { Outage } from '../../lab/inspections/history'
+import type { Outage } from '#engine/lab/inspections/history'
 import { useHistory, useIncidents } from '../kinds/activity/history'
 import { useLab } from '../session/sources/hooks'
 import { type Axis, isSlowBar, usePhaseClock, visitBars } from './lanes'

@@ -1,6 +1,6 @@
 // The rows of the enlarged timeline, below the visits.
-import type { AutoscalerDecision } from '../../api/autoscaler-report'
-import type { WorkloadSample } from '../../lab/inspections/history'
+import type { AutoscalerDecision } from '#engine/api/autoscaler-report'
+import type { WorkloadSample } from '#engine/lab/inspections/history'
 import type { VisitBar } from '../kinds/activity/history'
 import { decidingMetric, metricTitle, metricValueText } from '../kinds/load/autoscaler-metric'
 import { usageText } from '../kinds/load/usage'

@@ -8,7 +8,7 @@ import {
   useRef,
   useState,
 } from 'react'
-import { EVENTS } from '../../api/resources'
+import { EVENTS } from '#engine/api/resources'
 import { Button } from '../base/controls/button'
 import { CloseButton } from '../base/controls/close-button'
 import { clockText } from '../base/time'

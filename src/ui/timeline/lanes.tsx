@@ -1,5 +1,5 @@
 // The first two lanes of the enlarged timeline: the incidents' phases, and the visits.
-import type { HistoryInspection, Phase } from '../../lab/inspections/history'
+import type { HistoryInspection, Phase } from '#engine/lab/inspections/history'
 import { barsOf, useIncidents, type VisitBar } from '../kinds/activity/history'
 import { SLOW_MICROS } from '../kinds/traffic/traffic'
 import { useLab } from '../session/sources/hooks'

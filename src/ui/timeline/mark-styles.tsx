@@ -1,5 +1,5 @@
 import { Check, Crown, Hand, type LucideIcon, RefreshCw, X, Zap } from 'lucide-react'
-import type { MarkKind } from '../../lab/explanations/caption'
+import type { MarkKind } from '#engine/lab/explanations/caption'
 
 /** The icon and the label of each kind of timeline mark. */
 export const MARK_STYLES: {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { MarkKind } from '../../lab/explanations/caption'
+import type { MarkKind } from '#engine/lab/explanations/caption'
 import { pluralize } from '../base/words'
 import type { ActivityItem } from '../kinds/activity/item'
 import { MARK_STYLES, markKinds } from './mark-styles'

@@ -1,6 +1,6 @@
 // Computes the timeline's visible time range, and the marks in it.
 
-import type { MarkKind } from '../../lab/explanations/caption'
+import type { MarkKind } from '#engine/lab/explanations/caption'
 import { clockText, SECOND } from '../base/time'
 import type { ActivityItem } from '../kinds/activity/item'
 

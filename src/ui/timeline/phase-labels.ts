@@ -1,4 +1,4 @@
-import type { Phase } from '../../lab/inspections/history'
+import type { Phase } from '#engine/lab/inspections/history'
 import { durationText } from '../base/time'
 import { positionInRange, type TimeRange } from './marks'
 

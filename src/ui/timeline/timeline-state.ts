@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react'
-import type { MarkKind } from '../../lab/explanations/caption'
+import type { MarkKind } from '#engine/lab/explanations/caption'
 import { activityOf } from '../kinds/activity/activity-of'
 import type { ActivityItem } from '../kinds/activity/item'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'

@@ -1,9 +1,9 @@
 // Deploys the demo in a running cluster, and removes it when the user's own app arrives.
 import { parseAllDocuments } from 'yaml'
-import type { Deployment } from '../../api/generated/apps-v1'
-import type { KubeObject } from '../../api/object'
-import { deleteDemo, deployDemo } from '../../lessons/demo/deploy'
-import { isDemo } from '../../lessons/demo/manifest'
+import type { Deployment } from '#engine/api/generated/apps-v1'
+import type { KubeObject } from '#engine/api/object'
+import { deleteDemo, deployDemo } from '#teaching/lessons/demo/deploy'
+import { isDemo } from '#teaching/lessons/demo/manifest'
 import { visitWhenReady } from '../commands/awaited-visit'
 import { runLab } from '../commands/lab'
 import { virtualWait } from '../commands/virtual-wait'

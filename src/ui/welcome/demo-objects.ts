@@ -1,7 +1,7 @@
 // Tells the demo's objects from the user's.
-import type { Pod } from '../../api/generated/core-v1'
-import { controllerOf, type KubeObject } from '../../api/object'
-import { demoName, isDemo } from '../../lessons/demo/manifest'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { controllerOf, type KubeObject } from '#engine/api/object'
+import { demoName, isDemo } from '#teaching/lessons/demo/manifest'
 import { isSystemNamespace } from '../kinds/objects/system-namespaces'
 import { workloadKeyOf } from '../kinds/workloads/hues'
 

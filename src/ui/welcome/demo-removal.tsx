@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { demoName, isDemo } from '../../lessons/demo/manifest'
+import { demoName, isDemo } from '#teaching/lessons/demo/manifest'
 import { useIsSlow } from '../base/loading/use-is-slow'
 import { useEndAtNextAction } from '../commands/notice-rule'
 import { statusOf } from '../kinds/cluster/current-status'

@@ -1,11 +1,11 @@
 // Decides whether the user's experiment includes the demo, which then has to stay.
-import type { Pod, Service } from '../../api/generated/core-v1'
-import type { LabelSelector } from '../../api/generated/meta-v1'
-import { selectorMatches } from '../../api/machinery/selectors'
-import type { KubeObject } from '../../api/object'
-import type { Input } from '../../lab/runs/run'
-import type { UserObject } from '../../lab/runs/user-objects'
-import { demoName, isDemo } from '../../lessons/demo/manifest'
+import type { Pod, Service } from '#engine/api/generated/core-v1'
+import type { LabelSelector } from '#engine/api/generated/meta-v1'
+import { selectorMatches } from '#engine/api/machinery/selectors'
+import type { KubeObject } from '#engine/api/object'
+import type { Input } from '#engine/lab/runs/run'
+import type { UserObject } from '#engine/lab/runs/user-objects'
+import { demoName, isDemo } from '#teaching/lessons/demo/manifest'
 
 /** A page that says "welcome to" has no reference. */
 const NAME = new RegExp(`(?<![\\w-])${demoName}(?![\\w-]| to\\b)`)

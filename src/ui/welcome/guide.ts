@@ -1,6 +1,6 @@
 // Decides what the guide of a first visit asks for. It has three parts, in any order.
-import { inputReasons } from '../../lab/explanations/caption'
-import type { MachineState } from '../../lab/state'
+import { inputReasons } from '#engine/lab/explanations/caption'
+import type { MachineState } from '#engine/lab/state'
 import { formatCount } from '../base/words'
 import type { ActivityItem } from '../kinds/activity/item'
 import { DEMO_KEY } from './demo-objects'

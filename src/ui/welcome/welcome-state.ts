@@ -1,4 +1,4 @@
-import { demoFile, demoManifest } from '../../lessons/demo/manifest'
+import { demoFile, demoManifest } from '#teaching/lessons/demo/manifest'
 import { readSetting, type Settings, writeSetting } from '../base/saved-data'
 import { runLab } from '../commands/lab'
 import type { Page } from '../session/owners/page'

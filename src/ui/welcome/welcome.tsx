@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { type Entry, entryOf } from '../../lab/diagnosis/diagnosis'
+import { type Entry, entryOf } from '#engine/lab/diagnosis/diagnosis'
 import { activityOf } from '../kinds/activity/activity-of'
 import { statusOf } from '../kinds/cluster/current-status'
 import { diagnosisOf } from '../kinds/cluster/diagnosis'

@@ -1,6 +1,6 @@
 // Writes measured fixes into the user's manifests, and runs the report again after the next Apply.
-import { editsOf, targetOf } from '../../what-if/fixes/changes'
-import type { Change } from '../../what-if/report'
+import { editsOf, targetOf } from '#teaching/what-if/fixes/changes'
+import type { Change } from '#teaching/what-if/report'
 import type { ManifestEdit } from '../session/owners/features'
 import type { Run } from '../session/owners/run'
 import { runStore } from '../session/owners/stores'

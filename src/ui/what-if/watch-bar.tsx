@@ -1,6 +1,6 @@
 import { Play, RotateCcw, Undo2 } from 'lucide-react'
-import { placementsOf } from '../../what-if/report'
-import { outcomeText } from '../../what-if/text/spot-text'
+import { placementsOf } from '#teaching/what-if/report'
+import { outcomeText } from '#teaching/what-if/text/spot-text'
 import { Button } from '../base/controls/button'
 import { CloseButton } from '../base/controls/close-button'
 import { useRun } from '../session/owners/contexts'

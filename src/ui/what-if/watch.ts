@@ -1,5 +1,5 @@
 // Shows an experiment's run on the stage. It has the measured start and fault, but visits never thin out.
-import type { Experiment, Report, Row } from '../../what-if/report'
+import type { Experiment, Report, Row } from '#teaching/what-if/report'
 import { FAST_SPEED } from '../commands/clock'
 import type { Run } from '../session/owners/run'
 import { timeOf } from '../session/owners/session'

@@ -1,16 +1,16 @@
 import { Download, RotateCcw, Undo2 } from 'lucide-react'
 import { useEffect } from 'react'
-import { formatList } from '../../lab/explanations/words'
-import { distinctChanges } from '../../what-if/fixes/changes'
-import type { Report } from '../../what-if/report'
-import { reportMarkdown } from '../../what-if/text/markdown'
+import { formatList } from '#engine/lab/explanations/words'
+import { distinctChanges } from '#teaching/what-if/fixes/changes'
+import type { Report } from '#teaching/what-if/report'
+import { reportMarkdown } from '#teaching/what-if/text/markdown'
 import {
   appendixOf,
   headline,
   omissionsIn,
   remainingText,
   scopeText,
-} from '../../what-if/text/report-text'
+} from '#teaching/what-if/text/report-text'
 import { Button } from '../base/controls/button'
 import { DialogFrame } from '../base/controls/dialog-frame'
 import { ManualLink } from '../base/controls/manual-link'

@@ -1,5 +1,5 @@
-import { productNamed, splitWords } from '../../../lab/calls/products'
-import { shortRepository } from '../../../lab/calls/repository-patterns'
+import { productNamed, splitWords } from '#engine/lab/calls/products'
+import { shortRepository } from '#engine/lab/calls/repository-patterns'
 import { controller, passwordVariable, secret } from '../builders'
 import { blank, type Draft, type Entry, noted, plain } from '../draft'
 import { listening } from '../images'

@@ -1,4 +1,4 @@
-import { typeOf } from '../../../explain/references/object-type'
+import { typeOf } from '#engine/explain/references/object-type'
 import { namespace } from '../builders'
 import { blank, type Entry, noted } from '../draft'
 import type { Survey } from '../survey'

@@ -1,8 +1,8 @@
 // What all new workloads share: their namespace, and a free name.
 
-import type { Service } from '../../../api/generated/core-v1'
-import { typeOf } from '../../../explain/references/object-type'
-import { predictLabels, WORKLOAD_TYPES } from '../../../explain/references/pod-template'
+import type { Service } from '#engine/api/generated/core-v1'
+import { typeOf } from '#engine/explain/references/object-type'
+import { predictLabels, WORKLOAD_TYPES } from '#engine/explain/references/pod-template'
 import type { Metadata } from '../builders'
 import { type Entry, firstFree, noted, plain } from '../draft'
 import type { Survey } from '../survey'

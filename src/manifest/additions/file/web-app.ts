@@ -1,4 +1,4 @@
-import { type WebServer, webServers } from '../../../lab/calls/web-servers'
+import { type WebServer, webServers } from '#engine/lab/calls/web-servers'
 import { controller } from '../builders'
 import { blank, type Draft, type Entry, noted, plain, unknown } from '../draft'
 import { databaseWarning, listening, neededLabel, nginx } from '../images'

@@ -1,4 +1,4 @@
-import type { Deployment } from '../../../api/generated/apps-v1'
+import type { Deployment } from '#engine/api/generated/apps-v1'
 import { object } from '../builders'
 import { blank, type Entry, noted } from '../draft'
 import type { Survey } from '../survey'

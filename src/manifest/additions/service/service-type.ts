@@ -1,5 +1,5 @@
 // The ways in that are a Service's own type.
-import type { Service } from '../../../api/generated/core-v1'
+import type { Service } from '#engine/api/generated/core-v1'
 import { type Entry, noted } from '../draft'
 import { connectionsThrough, evaluate } from '../policies'
 import type { Survey } from '../survey'

@@ -1,5 +1,5 @@
-import type { StatefulSet } from '../../../api/generated/apps-v1'
-import { isStandIn } from '../../../lab/calls/stand-in-images'
+import type { StatefulSet } from '#engine/api/generated/apps-v1'
+import { isStandIn } from '#engine/lab/calls/stand-in-images'
 import { service } from '../builders'
 import { type Entry, noted, plain, unknown } from '../draft'
 import type { Survey } from '../survey'

@@ -1,5 +1,5 @@
-import type { Deployment } from '../../../api/generated/apps-v1'
-import { webImageOf } from '../../../lab/calls/web-servers'
+import type { Deployment } from '#engine/api/generated/apps-v1'
+import { webImageOf } from '#engine/lab/calls/web-servers'
 import { object } from '../builders'
 import { blank, type Entry, noted } from '../draft'
 import type { Survey } from '../survey'

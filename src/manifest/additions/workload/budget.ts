@@ -1,5 +1,5 @@
-import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
-import { selectorMatches } from '../../../api/machinery/selectors'
+import type { PodDisruptionBudget } from '#engine/api/generated/policy-v1'
+import { selectorMatches } from '#engine/api/machinery/selectors'
 import { budget } from '../builders'
 import { type Entry, noted } from '../draft'
 import type { Survey } from '../survey'

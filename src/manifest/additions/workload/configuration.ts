@@ -1,5 +1,5 @@
 // Settings and a password, each as variables or as files.
-import { variablesOf } from '../../../lab/calls/settings'
+import { variablesOf } from '#engine/lab/calls/settings'
 import { configMap, passwordVariable, secret } from '../builders'
 import { append, blank, type Entry, firstFree, noted, type Text } from '../draft'
 import type { Survey } from '../survey'

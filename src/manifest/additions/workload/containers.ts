@@ -1,5 +1,5 @@
 // A second container, and an init container.
-import { containersOf } from '../../../api/machinery/pod-containers'
+import { containersOf } from '#engine/api/workloads/pod-containers'
 import { append, blank, type Entry, firstFree, noted } from '../draft'
 import { endless, shell } from '../images'
 import type { Survey } from '../survey'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Pod } from '../../../api/generated/core-v1'
-import { withField } from '../../../std/plain-object'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { withField } from '#engine/std/plain-object'
 import { planOf } from '../draft'
 import { Survey } from '../survey'
 import { disk } from './disk'

@@ -1,15 +1,15 @@
-import type { Deployment, StatefulSet } from '../../../api/generated/apps-v1'
-import type { CronJob, Job } from '../../../api/generated/batch-v1'
-import type { StorageClass } from '../../../api/generated/storage-v1'
-import { defaultClassOf, noProvisioner } from '../../../api/storage/claims'
+import type { Deployment, StatefulSet } from '#engine/api/generated/apps-v1'
+import type { CronJob, Job } from '#engine/api/generated/batch-v1'
+import type { StorageClass } from '#engine/api/generated/storage-v1'
+import { defaultClassOf, noProvisioner } from '#engine/api/storage/claims'
 import {
   dataDirectoryOf,
   defaultDirectory,
   isBitnami,
   isWithin,
   mountsOf,
-} from '../../../lab/calls/data-directory'
-import { type WebServer, webImageOf, webServerOf } from '../../../lab/calls/web-servers'
+} from '#engine/lab/calls/data-directory'
+import { type WebServer, webImageOf, webServerOf } from '#engine/lab/calls/web-servers'
 import type { FieldEdit } from '../addition'
 import { claim, claimSpec } from '../builders'
 import { append, blank, type Draft, type Entry, noted, type Text, unknown } from '../draft'

@@ -1,5 +1,5 @@
-import { isWithin } from '../../../lab/calls/data-directory'
-import { webServerOf } from '../../../lab/calls/web-servers'
+import { isWithin } from '#engine/lab/calls/data-directory'
+import { webServerOf } from '#engine/lab/calls/web-servers'
 import { portCheck } from '../builders'
 import { blank, type Entry, noted } from '../draft'
 import type { Survey } from '../survey'

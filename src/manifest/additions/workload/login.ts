@@ -1,7 +1,7 @@
 // Reads from a database's manifest how a client logs in.
-import type { EnvVar } from '../../../api/generated/core-v1'
-import { splitWords } from '../../../lab/calls/products'
-import { variablesOf } from '../../../lab/calls/settings'
+import type { EnvVar } from '#engine/api/generated/core-v1'
+import { splitWords } from '#engine/lab/calls/products'
+import { variablesOf } from '#engine/lab/calls/settings'
 import type { Survey } from '../survey'
 import type { Workload } from '../workload'
 

@@ -1,5 +1,5 @@
-import type { Service } from '../../../api/generated/core-v1'
-import type { Ingress } from '../../../api/generated/networking-v1'
+import type { Service } from '#engine/api/generated/core-v1'
+import type { Ingress } from '#engine/api/generated/networking-v1'
 import { object } from '../builders'
 import { type Entry, noted } from '../draft'
 import { ingressControllerOf } from '../ingress-controller'

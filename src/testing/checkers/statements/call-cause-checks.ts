@@ -1,8 +1,8 @@
 // Checks the causes of failed calls against the Services, the policies and the callers' logs.
-import type { Pod, Service } from '../../../api/generated/core-v1'
-import type { NetworkPolicy } from '../../../api/generated/networking-v1'
-import { selectorMatches } from '../../../api/machinery/selectors'
-import type { Entry } from '../../../lab/diagnosis/diagnosis'
+import type { Pod, Service } from '#engine/api/generated/core-v1'
+import type { NetworkPolicy } from '#engine/api/generated/networking-v1'
+import { selectorMatches } from '#engine/api/machinery/selectors'
+import type { Entry } from '#engine/lab/diagnosis/diagnosis'
 import { type CauseChecks, containersFor, namedFor, runsOf } from './cause-scope'
 import { hasExited } from './container-cause-checks'
 import type { Evidence } from './evidence'

@@ -1,8 +1,8 @@
 // A check that can't fail is worth nothing, so each must reject a false cause. The swarm of mutants
 // shows that they accept the true ones.
 import { beforeAll, expect, it } from 'vitest'
-import type { Cause } from '../../../lab/diagnosis/causes'
-import { minutes } from '../../../sim/time'
+import type { Cause } from '#engine/lab/diagnosis/causes'
+import { minutes } from '#engine/sim/time'
 import { webDeployment } from '../../scenario/manifest'
 import { scenario } from '../../scenario/scenario'
 import { checkCause } from './cause-checks'

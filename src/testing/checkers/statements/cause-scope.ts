@@ -1,9 +1,9 @@
 // The part of the cluster that a cause is about, as the checks of causes read it.
-import type { Container, ContainerStatus, Pod } from '../../../api/generated/core-v1'
-import { type KubeObject, splitKey } from '../../../api/object'
-import { runtimeOf, runtimeUidOf } from '../../../cluster/observe/inspection'
-import type { Cause } from '../../../lab/diagnosis/causes'
-import type { Entry } from '../../../lab/diagnosis/diagnosis'
+import type { Container, ContainerStatus, Pod } from '#engine/api/generated/core-v1'
+import { type KubeObject, splitKey } from '#engine/api/object'
+import { runtimeOf, runtimeUidOf } from '#engine/cluster/observe/inspection'
+import type { Cause } from '#engine/lab/diagnosis/causes'
+import type { Entry } from '#engine/lab/diagnosis/diagnosis'
 import { type Evidence, objectIn } from './evidence'
 import { nameOf } from './witness'
 

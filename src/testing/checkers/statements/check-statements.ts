@@ -1,4 +1,4 @@
-import type { Cluster } from '../../../cluster/cluster'
+import type { Cluster } from '#engine/cluster/cluster'
 import { InvariantReporter } from '../reporter'
 import { StatementRules } from './statement-rules'
 

@@ -1,5 +1,5 @@
 // Checks the causes that begin in a container against its spec, its status, its runs and its log.
-import type { Entry } from '../../../lab/diagnosis/diagnosis'
+import type { Entry } from '#engine/lab/diagnosis/diagnosis'
 import {
   type CauseChecks,
   containersFor,

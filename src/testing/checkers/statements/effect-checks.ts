@@ -1,7 +1,7 @@
 // Checks an effect against the writes to its workloads' pods.
-import type { Pod } from '../../../api/generated/core-v1'
-import { controllerOf } from '../../../api/object'
-import type { Effect, EffectType } from '../../../lab/explanations/effect'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { controllerOf } from '#engine/api/object'
+import type { Effect, EffectType } from '#engine/lab/explanations/effect'
 import { evidenceOf, reasonsByEvidence } from '../effect-rules'
 import { type Evidence, hasEnded, isAlive, objectIn } from './evidence'
 import type { Version } from './witness'

@@ -1,7 +1,7 @@
 // Checks what the narrator says about Jobs and CronJobs.
-import type { CronJob, Job } from '../../../api/generated/batch-v1'
-import { controllerOf } from '../../../api/object'
-import type { JobCounts, jobKinds } from '../../../explain/statements/job-kinds'
+import type { CronJob, Job } from '#engine/api/generated/batch-v1'
+import { controllerOf } from '#engine/api/object'
+import type { JobCounts, jobKinds } from '#engine/explain/statements/job-kinds'
 import { type ChecksOf, type Evidence, objectIn } from './evidence'
 import type { Named } from './witness'
 

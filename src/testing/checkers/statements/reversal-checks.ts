@@ -1,8 +1,8 @@
 // Checks that a controller has undone a write of the user, from the order of the writes alone.
-import type { Deployment } from '../../../api/generated/apps-v1'
-import { controllerOf, type KubeObject } from '../../../api/object'
-import type { Reversed } from '../../../explain/statements/action-kinds'
-import { jsonEqual } from '../../../std/json-equal'
+import type { Deployment } from '#engine/api/generated/apps-v1'
+import { controllerOf, type KubeObject } from '#engine/api/object'
+import type { Reversed } from '#engine/explain/statements/action-kinds'
+import { jsonEqual } from '#engine/std/json-equal'
 import { type Evidence, objectIn } from './evidence'
 import type { Version } from './witness'
 

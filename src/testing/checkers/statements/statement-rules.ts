@@ -1,17 +1,17 @@
 // Checks every statement that the narrator shows (NR1), its color, and what it must not leave out.
-import type { PersistentVolumeClaim, Pod, Service } from '../../../api/generated/core-v1'
-import { controllerOf } from '../../../api/object'
-import type { Cluster } from '../../../cluster/cluster'
-import type { Account } from '../../../explain/results/report'
+import type { PersistentVolumeClaim, Pod, Service } from '#engine/api/generated/core-v1'
+import { controllerOf } from '#engine/api/object'
+import type { Cluster } from '#engine/cluster/cluster'
+import type { Account } from '#engine/explain/results/report'
 import {
   rankOf,
   type Statement,
   type StatementKind,
   wordsOf,
-} from '../../../explain/statements/statement'
-import { recentSeconds } from '../../../lab/state'
-import type { StepId } from '../../../sim/causes'
-import { type Micros, seconds } from '../../../sim/time'
+} from '#engine/explain/statements/statement'
+import { recentSeconds } from '#engine/lab/state'
+import type { StepId } from '#engine/sim/causes'
+import { type Micros, seconds } from '#engine/sim/time'
 import {
   effectDelayMax,
   lossDelayMax,

@@ -1,4 +1,4 @@
-import type { Cause } from '../../../lab/diagnosis/causes'
+import type { Cause } from '#engine/lab/diagnosis/causes'
 
 /** The causes whose figures nothing checks. `docs/reference/fidelity.md` gives their number. */
 export const uncheckedCauses = [

@@ -1,14 +1,14 @@
 // Records what happens in a cluster, for the checks of the narrator's statements: every version of
 // every object, the user's inputs, and the requests. It uses none of the code in `explain`.
-import type { Event } from '../../../api/generated/core-v1'
-import type { KubeObject } from '../../../api/object'
-import { writeOf } from '../../../client/causes'
-import type { Cluster } from '../../../cluster/cluster'
-import { newestMember } from '../../../cluster/etcd-members'
-import type { TrafficResponse } from '../../../lab/commands/commands'
-import type { Leg } from '../../../node/network/request-trace'
-import type { CauseStep } from '../../../sim/causes'
-import type { Micros } from '../../../sim/time'
+import type { Event } from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
+import { writeOf } from '#engine/client/causes'
+import type { Cluster } from '#engine/cluster/cluster'
+import { newestMember } from '#engine/cluster/etcd-members'
+import type { TrafficResponse } from '#engine/lab/commands/commands'
+import type { Leg } from '#engine/node/network/request-trace'
+import type { CauseStep } from '#engine/sim/causes'
+import type { Micros } from '#engine/sim/time'
 
 export interface Named {
   readonly kind: string

@@ -1,18 +1,13 @@
 // Checks the causes of a workload as a whole against its pods, its claims and the Nodes.
-import type { DaemonSet, StatefulSet } from '../../../api/generated/apps-v1'
-import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
-import type { Job } from '../../../api/generated/batch-v1'
-import type {
-  Node,
-  PersistentVolumeClaim,
-  Pod,
-  ResourceQuota,
-} from '../../../api/generated/core-v1'
-import { hasCondition, isReady } from '../../../api/machinery/conditions'
-import { selectorMatches } from '../../../api/machinery/selectors'
-import { controllerOf } from '../../../api/object'
-import { newestMember } from '../../../cluster/etcd-members'
-import type { Entry } from '../../../lab/diagnosis/diagnosis'
+import type { DaemonSet, StatefulSet } from '#engine/api/generated/apps-v1'
+import type { HorizontalPodAutoscaler } from '#engine/api/generated/autoscaling-v2'
+import type { Job } from '#engine/api/generated/batch-v1'
+import type { Node, PersistentVolumeClaim, Pod, ResourceQuota } from '#engine/api/generated/core-v1'
+import { hasCondition, isReady } from '#engine/api/machinery/conditions'
+import { selectorMatches } from '#engine/api/machinery/selectors'
+import { controllerOf } from '#engine/api/object'
+import { newestMember } from '#engine/cluster/etcd-members'
+import type { Entry } from '#engine/lab/diagnosis/diagnosis'
 import {
   type CauseChecks,
   containersOf,

@@ -1,5 +1,5 @@
 import { Bird } from 'lucide-react'
-import { splitKey } from '../../../api/object'
+import { splitKey } from '#engine/api/object'
 import type { ObjectAction } from '../../../ui/commands/action'
 import { inNamespace, kubectl } from '../../../ui/commands/kubectl'
 import { notifyDone } from '../../../ui/commands/undo-history'

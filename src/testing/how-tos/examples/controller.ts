@@ -1,8 +1,8 @@
-import type { Namespace } from '../../../api/generated/core-v1'
-import { CONFIGMAPS, NAMESPACES } from '../../../api/resources'
-import { type SyncResult, startWorkers, synced, WorkQueue } from '../../../client/work-queue'
-import type { Controller } from '../../../control-plane/controllers/context'
-import type { Task } from '../../../sim/task'
+import type { Namespace } from '#engine/api/generated/core-v1'
+import { CONFIGMAPS, NAMESPACES } from '#engine/api/resources'
+import { type SyncResult, startWorkers, synced, WorkQueue } from '#engine/client/work-queue'
+import type { Controller } from '#engine/control-plane/controllers/context'
+import type { Task } from '#engine/sim/task'
 import { missingNote } from './plan'
 
 export const teamNoteController: Controller = {

@@ -1,5 +1,5 @@
-import { NODES } from '../../../api/resources'
-import type { Command } from '../../../cli/kubectl/call'
+import { NODES } from '#engine/api/resources'
+import type { Command } from '#engine/terminal-tools/kubectl/call'
 
 export const count: Command = {
   name: 'count',

@@ -1,7 +1,7 @@
-import type { Service } from '../../../api/generated/core-v1'
-import { isCreateOf, isUpdateOf } from '../../../api/kinds/admission/attributes'
-import { type AdmissionPlugin, allowed, forbid } from '../../../api/kinds/admission/plugin'
-import { SERVICES } from '../../../api/resources'
+import type { Service } from '#engine/api/generated/core-v1'
+import { isCreateOf, isUpdateOf } from '#engine/api/kinds/admission/attributes'
+import { type AdmissionPlugin, allowed, forbid } from '#engine/api/kinds/admission/plugin'
+import { SERVICES } from '#engine/api/resources'
 
 export const denyNodePorts: AdmissionPlugin = {
   name: 'DenyNodePorts',

@@ -1,6 +1,6 @@
-import type { Task } from '../../../sim/task'
-import { parseOptions } from '../../../userland/shell/options'
-import type { Process } from '../../../userland/shell/process'
+import type { Task } from '#engine/sim/task'
+import { parseOptions } from '#engine/userland/shell/options'
+import type { Process } from '#engine/userland/shell/process'
 
 export function* greet(process: Process): Task<number> {
   const options = yield* parseOptions(process, { short: '', usage: '[NAME]' })

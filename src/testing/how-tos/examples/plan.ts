@@ -1,4 +1,4 @@
-import type { ConfigMap, Namespace } from '../../../api/generated/core-v1'
+import type { ConfigMap, Namespace } from '#engine/api/generated/core-v1'
 
 /** Returns the note to create. Undefined if the namespace has one, or needs none. */
 export function missingNote({ metadata }: Namespace, current?: ConfigMap): ConfigMap | undefined {

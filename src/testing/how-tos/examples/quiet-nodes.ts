@@ -1,4 +1,4 @@
-import type { SchedulerPlugin } from '../../../control-plane/scheduler/framework'
+import type { SchedulerPlugin } from '#engine/control-plane/scheduler/framework'
 
 export const quietNodes: SchedulerPlugin = {
   name: 'QuietNodes',

@@ -1,6 +1,6 @@
-import type { ResourceSlice } from '../../../api/generated/resource-v1'
-import { strategyOf } from '../../../api/kinds/strategy'
-import { required } from '../../../api/machinery/field'
+import type { ResourceSlice } from '#engine/api/generated/resource-v1'
+import { strategyOf } from '#engine/api/kinds/strategy'
+import { required } from '#engine/api/machinery/field'
 
 export const resourceSliceStrategy = strategyOf<ResourceSlice>({
   namespaced: false,

@@ -1,7 +1,7 @@
-import { newProgram } from '../../../userland/files/node'
-import { alpine } from '../../../userland/images/bases/alpine'
-import { image } from '../../../userland/images/define'
-import { textServer } from '../../../userland/images/programs/small'
+import { newProgram } from '#engine/userland/files/node'
+import { alpine } from '#engine/userland/images/bases/alpine'
+import { image } from '#engine/userland/images/define'
+import { textServer } from '#engine/userland/images/programs/small'
 
 export const teaImage = image('acme/tea-server', 12.5, {
   on: alpine(),

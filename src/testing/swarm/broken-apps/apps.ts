@@ -1,7 +1,7 @@
 // The apps that the swarm of mutants changes: its own in `testdata`, and the gallery's.
 import fs from 'node:fs'
 import path from 'node:path'
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { summarizeExample } from '../../../tools/plugins/example-files-plugin'
 import { objectsOf } from '../../scenario/manifest'
 
@@ -56,7 +56,7 @@ function isSuitable(yaml: string): boolean {
   return /\bimage:/.test(yaml) && !hasHostlessIngress && !shared.some((one) => one.test(yaml))
 }
 
-export const galleryManifests = filesIn('../../../lessons/examples/topics', '.md').map(
+export const galleryManifests = filesIn('../../../teaching/lessons/examples/topics', '.md').map(
   ({ name, text }) => ({ name, yaml: summarizeExample(text).yaml }),
 )
 

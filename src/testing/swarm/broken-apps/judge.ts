@@ -1,7 +1,7 @@
 // Compares what the diagnosis says of a mutant with what its app does.
-import type { KubeObject } from '../../../api/object'
-import { wordsOf } from '../../../lab/diagnosis/causes'
-import type { Entry } from '../../../lab/diagnosis/diagnosis'
+import type { KubeObject } from '#engine/api/object'
+import { wordsOf } from '#engine/lab/diagnosis/causes'
+import type { Entry } from '#engine/lab/diagnosis/diagnosis'
 import { checkCause } from '../../checkers/statements/cause-checks'
 import type { Evidence } from '../../checkers/statements/evidence'
 import { leadsTo, type Slip } from './slips'

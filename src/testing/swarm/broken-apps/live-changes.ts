@@ -1,6 +1,6 @@
 // The changes to the live objects of a running app, including those that its controllers own.
-import type { Pod } from '../../../api/generated/core-v1'
-import type { KubeObject } from '../../../api/object'
+import type { Pod } from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
 import type { Evidence } from '../../checkers/statements/evidence'
 import { nameOf } from '../../checkers/statements/witness'
 import { rootKinds, withTypo } from './slips'

@@ -1,6 +1,6 @@
 // The slips in an app's manifest: one field is left out, is off by one, or has a typo.
-import type { KubeObject } from '../../../api/object'
-import type { FieldPath, Source } from '../../../lab/diagnosis/diagnosis'
+import type { KubeObject } from '#engine/api/object'
+import type { FieldPath, Source } from '#engine/lab/diagnosis/diagnosis'
 import { withValue } from '../diagnosis/plant'
 
 export interface Slip {

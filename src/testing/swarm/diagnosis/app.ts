@@ -1,6 +1,6 @@
 // The healthy app of the diagnosis' checks. Its pod uses many fields, so that a diagnosis has many
 // wrong ones to choose from.
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { objectsOf } from '../../scenario/manifest'
 
 export const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'Pod'] as const

@@ -1,7 +1,7 @@
 // Plants a mistake in the app, and says which sources a diagnosis may name for it.
-import type { KubeObject } from '../../../api/object'
-import type { FieldPath, Source } from '../../../lab/diagnosis/diagnosis'
-import { sourceText } from '../../../lab/diagnosis/text'
+import type { KubeObject } from '#engine/api/object'
+import type { FieldPath, Source } from '#engine/lab/diagnosis/diagnosis'
+import { sourceText } from '#engine/lab/diagnosis/text'
 import { idOf } from '../../checkers/health'
 import { baseObjects, optionalObjects, type WorkloadKind, workload } from './app'
 import type { FieldAddress, Mistake } from './mistakes'

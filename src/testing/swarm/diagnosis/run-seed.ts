@@ -3,13 +3,13 @@
 // for the full fifteen minutes of DG5. The others end after two minutes, unless something is
 // `waiting`, or is healthy after it was `stuck`.
 
-import { createNarration } from '../../../cluster/create-narration'
-import type { LabCommand } from '../../../lab/commands/commands'
-import type { Diagnosis } from '../../../lab/diagnosis/diagnosis'
-import type { HistoryInspection } from '../../../lab/inspections/history'
-import type { ClusterSpec } from '../../../lab/spec/spec'
-import { type Random, randomStream } from '../../../sim/random'
-import { type Micros, millis, minutes, seconds } from '../../../sim/time'
+import { createNarration } from '#engine/cluster/create-narration'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import type { Diagnosis } from '#engine/lab/diagnosis/diagnosis'
+import type { HistoryInspection } from '#engine/lab/inspections/history'
+import type { ClusterSpec } from '#engine/lab/spec/spec'
+import { type Random, randomStream } from '#engine/sim/random'
+import { type Micros, millis, minutes, seconds } from '#engine/sim/time'
 import { deadlineTolerance, quietMin, shortHorizon } from '../../checkers/diagnosis-exemptions'
 import { DiagnosisRules, stuckHorizon, waitMax } from '../../checkers/diagnosis-rules'
 import { InvariantReporter, Violation } from '../../checkers/reporter'

@@ -16,8 +16,8 @@ export interface Mutant extends Edit {
   readonly expectedFailure: RegExp
 }
 
-const raft = 'control-plane/raft/swarm.test.ts'
-const etcd = 'control-plane/etcd/swarm.test.ts'
+const raft = 'engine/control-plane/raft/swarm.test.ts'
+const etcd = 'engine/control-plane/etcd/swarm.test.ts'
 const swarm = 'testing/swarm/swarm.test.ts'
 const workload = 'testing/scenario/workload.test.ts'
 const storage = 'testing/swarm/storage/swarm.test.ts'
@@ -28,7 +28,7 @@ const registers = 'testing/checkers/etcd-registers.test.ts'
 export const mutants: readonly Mutant[] = [
   {
     name: 'the vote is not persisted',
-    file: 'control-plane/etcd/wal.ts',
+    file: 'engine/control-plane/etcd/wal.ts',
     replace: "this.#mark({ mark: 'state', term, vote, commit }, hardState)",
     by: "this.#mark({ mark: 'state', term, vote: 0, commit }, hardState)",
     suite: etcd,
@@ -36,7 +36,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a quorum for commit is n/2',
-    file: 'control-plane/raft/quorum/majority.ts',
+    file: 'engine/control-plane/raft/quorum/majority.ts',
     replace: 'const quorum = Math.floor(config.size / 2) + 1\n  let best',
     by: 'const quorum = Math.max(1, Math.floor(config.size / 2))\n  let best',
     suite: raft,
@@ -44,7 +44,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a quorum for votes is n/2',
-    file: 'control-plane/raft/quorum/majority.ts',
+    file: 'engine/control-plane/raft/quorum/majority.ts',
     replace: 'const quorum = Math.floor(config.size / 2) + 1\n  if (granted',
     by: 'const quorum = Math.max(1, Math.floor(config.size / 2))\n  if (granted',
     suite: raft,
@@ -52,7 +52,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'entries of an old term are committed by counting',
-    file: 'control-plane/raft/log/raft-log.ts',
+    file: 'engine/control-plane/raft/log/raft-log.ts',
     replace: 'if (index <= this.committed || term === 0 || this.term(index) !== term) return false',
     by: 'if (index <= this.committed || term === 0) return false',
     suite: raft,
@@ -60,7 +60,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a ReadIndex request completes before a quorum has responded',
-    file: 'control-plane/raft/reads.ts',
+    file: 'engine/control-plane/raft/reads.ts',
     replace: 'if (r.tracker.isSingleton() || isCertain) {',
     by: 'if (r.tracker.config !== undefined) {',
     suite: registers,
@@ -68,7 +68,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a read does not wait for its index to be applied',
-    file: 'control-plane/etcd/read-barrier.ts',
+    file: 'engine/control-plane/etcd/read-barrier.ts',
     replace: 'if (round?.index === undefined || index < round.index) return',
     by: 'if (round?.index === undefined || index < 0) return',
     suite: etcd,
@@ -76,7 +76,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an append is acknowledged before it is persisted',
-    file: 'control-plane/etcd/raft-driver.ts',
+    file: 'engine/control-plane/etcd/raft-driver.ts',
     replace: "return type === 'MsgAppResp' || type === 'MsgVoteResp' || type === 'MsgPreVoteResp'",
     by: "return type === 'MsgPreVoteResp'",
     suite: etcd,
@@ -84,7 +84,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the entry before an append is not compared',
-    file: 'control-plane/raft/log/raft-log.ts',
+    file: 'engine/control-plane/raft/log/raft-log.ts',
     replace: 'if (!this.matchTerm(prevIndex, prevTerm)) return undefined',
     by: 'if (prevIndex > this.lastIndex()) return undefined',
     suite: raft,
@@ -92,7 +92,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'votes are granted regardless of the log',
-    file: 'control-plane/raft/log/raft-log.ts',
+    file: 'engine/control-plane/raft/log/raft-log.ts',
     replace: 'return term > ours || (term === ours && index >= this.lastIndex())',
     by: 'return term >= 0 && index >= 0 && ours >= 0',
     suite: raft,
@@ -100,7 +100,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'votes of the last election still count',
-    file: 'control-plane/raft/tracker/tracker.ts',
+    file: 'engine/control-plane/raft/tracker/tracker.ts',
     replace: 'this.#votes.clear()',
     by: '',
     suite: raft,
@@ -108,7 +108,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a resumed watch skips a revision',
-    file: 'control-plane/etcd/watch-hub.ts',
+    file: 'engine/control-plane/etcd/watch-hub.ts',
     replace: 'const next = request.startRevision || revision + 1',
     by: 'const next = request.startRevision ? request.startRevision + 1 : revision + 1',
     suite: etcd,
@@ -116,7 +116,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a watcher that lags loses a batch',
-    file: 'control-plane/etcd/watch-hub.ts',
+    file: 'engine/control-plane/etcd/watch-hub.ts',
     replace: 'if (batch.length > 0) this.#send(watcher, batch, revision)',
     by: 'if (batch.length > 3) this.#send(watcher, batch, revision)',
     suite: etcd,
@@ -124,7 +124,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a watch repeats its last revision',
-    file: 'control-plane/etcd/watch-hub.ts',
+    file: 'engine/control-plane/etcd/watch-hub.ts',
     replace: 'watcher.next = Math.max(watcher.next, revision + 1)',
     by: 'watcher.next = revision',
     suite: etcd,
@@ -132,7 +132,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'compaction drops a version that is still readable',
-    file: 'control-plane/etcd/mvcc/key-index.ts',
+    file: 'engine/control-plane/etcd/mvcc/key-index.ts',
     replace: 'else if (keep > 0) record.older = older.slice(keep)',
     by: 'else if (keep > 0) record.older = older.slice(keep + 1)',
     suite: registers,
@@ -140,7 +140,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a restored store loses the last revision',
-    file: 'control-plane/etcd/mvcc/store.ts',
+    file: 'engine/control-plane/etcd/mvcc/store.ts',
     replace: 'this.#revision = snapshot.revision\n    this.#compactRevision',
     by: 'this.#revision = snapshot.revision - 1\n    this.#compactRevision',
     suite: etcd,
@@ -148,7 +148,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an update ignores its resourceVersion',
-    file: 'api/kinds/pipeline.ts',
+    file: 'engine/api/kinds/pipeline.ts',
     replace: 'if (version && version !== current) {',
     by: "if (version && current === '') {",
     suite: swarm,
@@ -156,7 +156,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a consistent read is served from a stale watch cache',
-    file: 'control-plane/apiserver/handlers/read.ts',
+    file: 'engine/control-plane/apiserver/handlers/read.ts',
     replace: '? cache.freshOrBehind()',
     by: '? cache.waitForRevision(0)',
     suite: swarm,
@@ -164,7 +164,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a resumed API watch skips the next revision',
-    file: 'control-plane/apiserver/cache/watcher.ts',
+    file: 'engine/control-plane/apiserver/cache/watcher.ts',
     replace: 'if (event.revision <= this.startRevision) return false',
     by: 'if (event.revision <= this.startRevision + 1) return false',
     suite: swarm,
@@ -172,7 +172,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a bookmark is ahead of the events',
-    file: 'control-plane/apiserver/handlers/watch.ts',
+    file: 'engine/control-plane/apiserver/handlers/watch.ts',
     replace: 'watcher.push(bookmark(request, revision, false))',
     by: 'watcher.push(bookmark(request, revision + 20, false))',
     suite: swarm,
@@ -180,7 +180,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a rolling update ignores the existing pods',
-    file: 'control-plane/controllers/deployment/plan.ts',
+    file: 'engine/control-plane/controllers/deployment/plan.ts',
     replace: 'const allowance = desired + fenceposts(d).surge - totalReplicas(all)',
     by: 'const allowance = desired + fenceposts(d).surge - 0 * all.length',
     suite: workload,
@@ -188,7 +188,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the garbage collector ignores the dependents of a deleted owner',
-    file: 'control-plane/controllers/garbage-collector/graph.ts',
+    file: 'engine/control-plane/controllers/garbage-collector/graph.ts',
     replace:
       'for (const dependent of node.dependents) this.#sink.attemptToDelete(dependent)\n    for',
     by: 'for',
@@ -197,7 +197,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'kube-proxy ignores EndpointSlice updates',
-    file: 'node/network/kube-proxy.ts',
+    file: 'engine/node/network/kube-proxy.ts',
     replace: 'onAdd: slice, onUpdate: slice, onDelete: slice',
     by: 'onAdd: slice, onDelete: slice',
     suite: swarm,
@@ -205,7 +205,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a forced detach leaves the disk writable on the old machine',
-    file: 'add-ons/csi/backend/backend.ts',
+    file: 'engine/add-ons/csi/backend/backend.ts',
     replace: 'disk.device.detach((disk.machine as Machine).id)',
     by: '',
     suite: storage,
@@ -213,7 +213,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the node plugin formats a disk whenever it stages it',
-    file: 'add-ons/csi/node-plugin.ts',
+    file: 'engine/add-ons/csi/node-plugin.ts',
     replace: "const readOnly = mountFlags.includes('ro')",
     by: 'const readOnly = false; device.disk.fileSystem = undefined',
     suite: storage,
@@ -221,7 +221,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "the diagnosis takes the API's word that a pod runs",
-    file: 'cluster/observe/machinery.ts',
+    file: 'engine/cluster/observe/machinery.ts',
     replace: 'const running = sandboxOf(pod)?.containers ?? []',
     by: 'const running = sandboxOf(pod)?.containers; if (!running) return true',
     suite: diagnosis,
@@ -230,7 +230,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the diagnosis announces a deadline ten seconds early',
-    file: 'explain/diagnosis/context.ts',
+    file: 'engine/explain/diagnosis/context.ts',
     replace: '`, one]',
     by: '`, { ...one, at: one.at - seconds(10) }]',
     suite: diagnosis,
@@ -239,7 +239,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the diagnosis overlooks an endpoint without power',
-    file: 'explain/diagnosis/network/endpoints.ts',
+    file: 'engine/explain/diagnosis/network/endpoints.ts',
     replace: '!isAlive(machinery, backend)',
     by: 'false',
     suite: diagnosis,
@@ -248,7 +248,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the diagnosis takes a booting machine for stuck',
-    file: 'explain/diagnosis/machines/machines.ts',
+    file: 'engine/explain/diagnosis/machines/machines.ts',
     replace: "if (power === 'booting') return { ...waiting(",
     by: "if (power === 'booting') return { ...((cause: Cause) => stuck(cause))(",
     suite: diagnosis,
@@ -257,7 +257,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "the diagnosis blames a container's command for its image",
-    file: 'explain/diagnosis/pods/starting-pods.ts',
+    file: 'engine/explain/diagnosis/pods/starting-pods.ts',
     replace: "at(mayPull ? 'image' : 'imagePullPolicy')",
     by: "at('command')",
     suite: diagnosis,
@@ -266,7 +266,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a new claim is called the same',
-    file: 'explain/results/turnover.ts',
+    file: 'engine/explain/results/turnover.ts',
     replace: ' && !this.newClaims.has(key)',
     by: '',
     suite: narrator,
@@ -274,7 +274,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'removed pods count as replaced',
-    file: 'explain/results/rollout-outcome.ts',
+    file: 'engine/explain/results/rollout-outcome.ts',
     replace: 'const count = Math.min(',
     by: 'const count = Math.max(',
     suite: narrator,
@@ -282,7 +282,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "one workload's rule is stated for another",
-    file: 'explain/results/turnover.ts',
+    file: 'engine/explain/results/turnover.ts',
     replace: "kind: 'replacement', ...one }",
     by: "kind: 'replacement', ...one, claims: all[0]!.claims }",
     suite: narrator,
@@ -290,7 +290,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a lost bare pod is only under More',
-    file: 'explain/statements/action-kinds.ts',
+    file: 'engine/explain/statements/action-kinds.ts',
     replace: "podsLost: kind('loss'",
     by: "podsLost: kind('more'",
     suite: narrator,
@@ -298,7 +298,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'any action goes on with an earlier healing',
-    file: 'explain/results/own-facts.ts',
+    file: 'engine/explain/results/own-facts.ts',
     replace: 'return isFaultOrRepair(step) || isHarmed',
     by: 'return true',
     suite: narrator,
@@ -306,7 +306,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a stopped runtime is blamed on heartbeats',
-    file: 'explain/diagnosis/machines/machines.ts',
+    file: 'engine/explain/diagnosis/machines/machines.ts',
     replace: 'if (lacksRuntime && sendsHeartbeats(context, id))',
     by: 'if (false)',
     suite: narrator,
@@ -314,7 +314,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a workload without pods works',
-    file: 'explain/results/tone.ts',
+    file: 'engine/explain/results/tone.ts',
     replace: 'counts.ready > 0 ||',
     by: 'true ||',
     suite: narrator,
@@ -322,7 +322,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a Service works although its requests are dropped',
-    file: 'explain/results/tone.ts',
+    file: 'engine/explain/results/tone.ts',
     replace: '!cause && !group.failingVisits && !isUntried && !dropsRequests',
     by: 'true',
     suite: narrator,
@@ -330,7 +330,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "stopped API servers don't stop changes",
-    file: 'lab/diagnosis/control-plane-causes.ts',
+    file: 'engine/lab/diagnosis/control-plane-causes.ts',
     replace: '}, nothing can be changed.`, reason]',
     by: '}.`, reason]',
     suite: narrator,

@@ -29,7 +29,7 @@ describe('a bug injected into the engine', () => {
   })
 
   it('is rejected if its snippet is not in the source', () => {
-    const edit = { file: 'control-plane/etcd/wal.ts', replace: 'no such line', by: '' }
+    const edit = { file: 'engine/control-plane/etcd/wal.ts', replace: 'no such line', by: '' }
     expect(() => applyEdit(edit)).toThrow('adapt the mutant')
   })
 })

@@ -34,7 +34,7 @@ export function applyEdit({ file, replace, by }: Edit): string {
  */
 export async function bundleMutant(entry: string, edit: Edit | undefined): Promise<string> {
   const input = path.join(src, 'mutant-entry.ts')
-  const files = new Map([[input, `import './${entry}'; export * from './sim/lazy-module'`]])
+  const files = new Map([[input, `import './${entry}'; export * from './engine/sim/lazy-module'`]])
   if (edit) files.set(path.join(src, edit.file), applyEdit(edit))
   const external = ['vitest', /\/all-modules$/]
   return (await bundle({ input, files, external, output: { format: 'cjs' } })).code

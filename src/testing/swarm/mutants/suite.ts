@@ -1,7 +1,7 @@
 // A minimal test runner for bundled test files, which stands in for Vitest in the mutant tests.
 import { createRequire } from 'node:module'
 import { expect } from 'vitest'
-import type { LazyModule } from '../../../sim/lazy-module'
+import type { LazyModule } from '#engine/sim/lazy-module'
 
 type Body = (...args: unknown[]) => unknown
 

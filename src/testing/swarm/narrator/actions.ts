@@ -1,5 +1,5 @@
 // What a teacher ordinarily does, as the lines that she would type. The page's buttons send the same.
-import type { Random } from '../../../sim/random'
+import type { Random } from '#engine/sim/random'
 import { pick } from '../faults'
 import { type Apps, applyLine, bareOf, dbOf, policyOf, twinNamespace, twinsOf, webOf } from './apps'
 

@@ -1,5 +1,5 @@
 // The apps of the narrator's swarm. A seed's names decide their order in every sorted list.
-import { callsAnnotation } from '../../../lab/calls/annotation'
+import { callsAnnotation } from '#engine/lab/calls/annotation'
 
 export interface Apps {
   /** A Deployment with a Service, which has the visitors. */

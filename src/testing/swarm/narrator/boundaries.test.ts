@@ -1,6 +1,6 @@
 // Requests that stop at a boundary, and names that two namespaces share, with every statement checked.
 import { expect, it } from 'vitest'
-import { seconds } from '../../../sim/time'
+import { seconds } from '#engine/sim/time'
 import { addressOf } from './actions'
 import { applyLine, appNames, twinsOf } from './apps'
 import { Lecture } from './run-seed'

@@ -1,6 +1,6 @@
 // A few seeds of the narrator's swarm, and the lectures in which it once said something false.
 import { expect, it } from 'vitest'
-import { seconds } from '../../../sim/time'
+import { seconds } from '#engine/sim/time'
 import { sampleOf } from '../../../tools/test-run/landing'
 import { stopComponent } from './actions'
 import { applyLine, appNames, policyOf, webOf } from './apps'

@@ -1,7 +1,7 @@
 // One run of the storage swarm: pods write to their disks in a small cluster with random storage
 // faults, and the cluster then must converge.
-import { type Random, randomStream } from '../../../sim/random'
-import { type Micros, minutes, seconds } from '../../../sim/time'
+import { type Random, randomStream } from '#engine/sim/random'
+import { type Micros, minutes, seconds } from '#engine/sim/time'
 import { InvariantReporter } from '../../checkers/reporter'
 import { DiskRules, storageFindings } from '../../checkers/storage-rules'
 import { type Scenario, scenario } from '../../scenario/scenario'

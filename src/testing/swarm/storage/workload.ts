@@ -1,11 +1,11 @@
 // The storage swarm's workload: pods that append numbered records to their disks, and what users
 // do to them.
-import type { PersistentVolumeClaim, Pod } from '../../../api/generated/core-v1'
-import { type KubeObject, resourcePath } from '../../../api/object'
-import { PERSISTENTVOLUMECLAIMS, PODS, STATEFULSETS } from '../../../api/resources'
-import { requestedBytes } from '../../../api/storage/claims'
-import type { ApiRequest } from '../../../client/request'
-import type { Random } from '../../../sim/random'
+import type { PersistentVolumeClaim, Pod } from '#engine/api/generated/core-v1'
+import { type KubeObject, resourcePath } from '#engine/api/object'
+import { PERSISTENTVOLUMECLAIMS, PODS, STATEFULSETS } from '#engine/api/resources'
+import { requestedBytes } from '#engine/api/storage/claims'
+import type { ApiRequest } from '#engine/client/request'
+import type { Random } from '#engine/sim/random'
 import { recordFile } from '../../checkers/storage-rules'
 import { patchRequest } from '../workload'
 

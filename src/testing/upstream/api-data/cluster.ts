@@ -1,7 +1,7 @@
 // Reads discovery and the bootstrap objects from a real API server.
-import type { PolicyRule } from '../../../api/generated/rbac-v1'
-import type { ApiGroup, ApiResource } from '../../../api/machinery/discovery'
-import type { KubeObject } from '../../../api/object'
+import type { PolicyRule } from '#engine/api/generated/rbac-v1'
+import type { ApiGroup, ApiResource } from '#engine/api/machinery/discovery'
+import type { KubeObject } from '#engine/api/object'
 
 /** Sends a GET request, and resolves to the response's body. */
 export type Get = <Body>(path: string) => Promise<Body>

@@ -1,10 +1,10 @@
-// The text of the generated files in src/api/data: one entry per line, including the additions.
+// The text of the generated files in src/engine/api/data: one entry per line, including the additions.
 import fs from 'node:fs'
 import path from 'node:path'
 import { parse } from 'yaml'
-import type { ApiGroup } from '../../../api/machinery/discovery'
+import type { ApiGroup } from '#engine/api/machinery/discovery'
 
-export const dataDirectory = path.resolve(import.meta.dirname, '../../../api/data')
+export const dataDirectory = path.resolve(import.meta.dirname, '../../../engine/api/data')
 
 const readAdditions = (name: string) =>
   parse(fs.readFileSync(path.join(dataDirectory, `additions/${name}.yaml`), 'utf8'))

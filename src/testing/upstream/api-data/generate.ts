@@ -1,4 +1,4 @@
-import { initialVersion, majorMinor } from '../../../api/machinery/releases'
+import { initialVersion, majorMinor } from '#engine/api/machinery/releases'
 import { readCheckout } from './checkout'
 import { type Get, readCluster } from './cluster'
 import { formatBootstrap, formatDiscovery, formatProtobuf, formatSchema } from './files'
@@ -16,7 +16,7 @@ export async function generate({ source, get, allowsAnyVersion }: Inputs) {
   const checkVersion = (input: string, found: string, simulated: string) => {
     if (allowsAnyVersion || found === simulated) return
     throw new Error(
-      `the ${input} is ${found}, but Kubarium simulates ${simulated}: change src/api/machinery/releases.ts first, or use --out`,
+      `the ${input} is ${found}, but Kubarium simulates ${simulated}: change src/engine/api/machinery/releases.ts first, or use --out`,
     )
   }
   const checkout = source === undefined ? undefined : readCheckout(source)

@@ -1,11 +1,11 @@
-// `npm run api-data`: generates src/api/data. See docs/develop/upgrading-kubernetes.md.
+// `npm run api-data`: generates src/engine/api/data. See docs/develop/upgrading-kubernetes.md.
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import { ApiClient } from '../../../hosts/server/attach/api-client'
-import { loadContext } from '../../../hosts/server/attach/context'
-import { Credentials } from '../../../hosts/server/attach/credentials'
+import { ApiClient } from '#hosts/command/attach/api-client'
+import { loadContext } from '#hosts/command/attach/context'
+import { Credentials } from '#hosts/command/attach/credentials'
 import type { Get } from './cluster'
 import { dataDirectory, mergeAdditions } from './files'
 import { generate } from './generate'
@@ -13,8 +13,8 @@ import { generate } from './generate'
 const usage = `usage: npm run api-data -- [--source DIR] [--kubeconfig FILE [--context NAME]] [--out DIR]
   --source      a Kubernetes checkout, for the schema and the protobuf table
   --kubeconfig  a new cluster, for discovery and the bootstrap objects; sends only GET requests
-  --out         write here instead of src/api/data, and accept any version
-Without inputs, it only merges src/api/data/additions into the generated files.`
+  --out         write here instead of src/engine/api/data, and accept any version
+Without inputs, it only merges src/engine/api/data/additions into the generated files.`
 
 function connect(kubeconfig: string, context: string | undefined): Get {
   const load = () => loadContext([kubeconfig], context)

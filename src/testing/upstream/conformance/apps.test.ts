@@ -1,9 +1,9 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { Deployment } from '../../../api/generated/apps-v1'
-import type { Job } from '../../../api/generated/batch-v1'
-import { isReady } from '../../../api/machinery/conditions'
-import { DEPLOYMENTS, JOBS, PODS, REPLICASETS } from '../../../api/resources'
-import { minutes, seconds } from '../../../sim/time'
+import type { Deployment } from '#engine/api/generated/apps-v1'
+import type { Job } from '#engine/api/generated/batch-v1'
+import { isReady } from '#engine/api/machinery/conditions'
+import { DEPLOYMENTS, JOBS, PODS, REPLICASETS } from '#engine/api/resources'
+import { minutes, seconds } from '#engine/sim/time'
 import { agnhost, busybox, Suite } from './suite'
 
 let s: Suite

@@ -1,8 +1,8 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { isReady } from '../../../api/machinery/conditions'
-import { ENDPOINTSLICES, PODS } from '../../../api/resources'
-import type { ConnectionFrame } from '../../../client/connection'
-import { minutes, seconds } from '../../../sim/time'
+import { isReady } from '#engine/api/machinery/conditions'
+import { ENDPOINTSLICES, PODS } from '#engine/api/resources'
+import type { ConnectionFrame } from '#engine/client/connection'
+import { minutes, seconds } from '#engine/sim/time'
 import { agnhost, busybox, Suite } from './suite'
 
 let s: Suite

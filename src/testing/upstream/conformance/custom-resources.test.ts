@@ -1,11 +1,11 @@
 // Ports of the tests on CRDs in Kubernetes' conformance suite.
 import { afterEach, describe, expect, it } from 'vitest'
-import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
-import { resourcePath } from '../../../api/object'
-import { CUSTOMRESOURCEDEFINITIONS } from '../../../api/resources'
-import { setDescriptions } from '../../../api/schema/descriptions'
-import { decodeRequestBody } from '../../../hosts/server/request-body'
-import { seconds } from '../../../sim/time'
+import type { CustomResourceDefinition } from '#engine/api/generated/apiextensions-v1'
+import { resourcePath } from '#engine/api/object'
+import { CUSTOMRESOURCEDEFINITIONS } from '#engine/api/resources'
+import { setDescriptions } from '#engine/api/schema/descriptions'
+import { seconds } from '#engine/sim/time'
+import { decodeRequestBody } from '#hosts/command/request-body'
 import { deployWebhookServer, webhookFor } from '../../fixtures/admission-webhooks'
 import {
   anyFields,

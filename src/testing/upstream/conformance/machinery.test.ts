@@ -1,8 +1,8 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { Pod, ResourceQuota } from '../../../api/generated/core-v1'
-import { isReady } from '../../../api/machinery/conditions'
-import { PODS, RESOURCEQUOTAS } from '../../../api/resources'
-import { minutes, seconds } from '../../../sim/time'
+import type { Pod, ResourceQuota } from '#engine/api/generated/core-v1'
+import { isReady } from '#engine/api/machinery/conditions'
+import { PODS, RESOURCEQUOTAS } from '#engine/api/resources'
+import { minutes, seconds } from '#engine/sim/time'
 import { busybox, Suite } from './suite'
 
 let s: Suite

@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { Service } from '../../../api/generated/core-v1'
-import { ENDPOINTSLICES, NODES, SERVICES } from '../../../api/resources'
-import { minutes, seconds } from '../../../sim/time'
+import type { Service } from '#engine/api/generated/core-v1'
+import { ENDPOINTSLICES, NODES, SERVICES } from '#engine/api/resources'
+import { minutes, seconds } from '#engine/sim/time'
 import { agnhost, Suite } from './suite'
 
 let s: Suite

@@ -1,6 +1,6 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { Container, Pod, PodSpec, ResourceRequirements } from '../../../api/generated/core-v1'
-import { minutes, seconds } from '../../../sim/time'
+import type { Container, Pod, PodSpec, ResourceRequirements } from '#engine/api/generated/core-v1'
+import { minutes, seconds } from '#engine/sim/time'
 import { agnhost, busybox, Suite } from './suite'
 
 let s: Suite

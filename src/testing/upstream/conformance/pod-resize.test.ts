@@ -1,8 +1,8 @@
 // Ports of `test/e2e/common/node/pod_resize.go`, with the checks of its `podresize` and `cgroups`
 // frameworks.
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { Pod } from '../../../api/generated/core-v1'
-import { isReady } from '../../../api/machinery/conditions'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { isReady } from '#engine/api/machinery/conditions'
 import { busybox, Suite } from './suite'
 
 let s: Suite

@@ -1,8 +1,8 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { Status } from '../../../api/generated/meta-v1'
-import type { KubeObject } from '../../../api/object'
-import { VALIDATINGPOLICIES } from '../../../api/resources'
-import { seconds } from '../../../sim/time'
+import type { Status } from '#engine/api/generated/meta-v1'
+import type { KubeObject } from '#engine/api/object'
+import { VALIDATINGPOLICIES } from '#engine/api/resources'
+import { seconds } from '#engine/sim/time'
 import { Suite } from './suite'
 
 let s: Suite

@@ -1,5 +1,5 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import type { Container, PodSpec, Volume } from '../../../api/generated/core-v1'
+import type { Container, PodSpec, Volume } from '#engine/api/generated/core-v1'
 import { busybox, Suite } from './suite'
 
 let s: Suite

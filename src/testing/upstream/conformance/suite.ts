@@ -1,12 +1,12 @@
 // The fixture for tests ported from Kubernetes' conformance suite. Its upstream counterpart is
 // `test/e2e/framework`.
-import type { Container, Pod, PodSpec } from '../../../api/generated/core-v1'
-import { isReady } from '../../../api/machinery/conditions'
-import type { KubeObject } from '../../../api/object'
-import { NAMESPACES, PODS, SERVICEACCOUNTS } from '../../../api/resources'
-import type { ConnectionFrame } from '../../../client/connection'
-import type { ApiRequest, ApiResponse } from '../../../client/request'
-import { type Micros, minutes } from '../../../sim/time'
+import type { Container, Pod, PodSpec } from '#engine/api/generated/core-v1'
+import { isReady } from '#engine/api/machinery/conditions'
+import type { KubeObject } from '#engine/api/object'
+import { NAMESPACES, PODS, SERVICEACCOUNTS } from '#engine/api/resources'
+import type { ConnectionFrame } from '#engine/client/connection'
+import type { ApiRequest, ApiResponse } from '#engine/client/request'
+import { type Micros, minutes } from '#engine/sim/time'
 import { type Scenario, scenario } from '../../scenario/scenario'
 
 export const agnhost = 'registry.k8s.io/e2e-test-images/agnhost:2.63.0'

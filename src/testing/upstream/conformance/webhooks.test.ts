@@ -1,10 +1,10 @@
 // Ports of the AdmissionWebhook tests in Kubernetes' conformance suite.
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import type { MutatingWebhook } from '../../../api/generated/admissionregistration-v1'
-import type { ConfigMap, Pod } from '../../../api/generated/core-v1'
-import type { KubeObject } from '../../../api/object'
-import type { ApiRequest, ApiResponse } from '../../../client/request'
-import { seconds } from '../../../sim/time'
+import type { MutatingWebhook } from '#engine/api/generated/admissionregistration-v1'
+import type { ConfigMap, Pod } from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
+import type { ApiRequest, ApiResponse } from '#engine/client/request'
+import { seconds } from '#engine/sim/time'
 import {
   deployWebhookServer,
   webhookConfiguration,

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { millis, minutes, seconds } from '../../../sim/time'
+import { millis, minutes, seconds } from '#engine/sim/time'
 import type { Scenario } from '../../scenario/scenario'
 import { bootGoldenCluster, createObject, type ListedObject, listItems, sendRequest } from './http'
 import { maskText } from './mask'

@@ -1,7 +1,7 @@
 // The golden suites that need no workload: discovery documents, and the fields of every kind.
 
-import { readProtobuf, writeProtobuf } from '../../../api/protobuf/envelope'
-import { decodeBody } from '../../../api/schema/decode'
+import { readProtobuf, writeProtobuf } from '#engine/api/protobuf/envelope'
+import { decodeBody } from '#engine/api/schema/decode'
 import { bootGoldenCluster, sendRequest } from './http'
 import { differences, mask } from './mask'
 import { readJsonLines, readRecording } from './recording'

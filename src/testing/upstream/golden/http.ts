@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
-import type { ApiRequest } from '../../../client/request'
-import { parseRequestUrl, toApiRequest } from '../../../hosts/server/http-request'
-import { stripItemTypeMeta } from '../../../hosts/server/respond'
+import type { ApiRequest } from '#engine/client/request'
+import { parseRequestUrl, toApiRequest } from '#hosts/command/http-request'
+import { stripItemTypeMeta } from '#hosts/command/respond'
 import { type Scenario, scenario } from '../../scenario/scenario'
 
 export interface RecordedRequest {

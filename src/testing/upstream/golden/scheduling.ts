@@ -1,5 +1,5 @@
-import type { Node, Pod, Taint } from '../../../api/generated/core-v1'
-import { seconds } from '../../../sim/time'
+import type { Node, Pod, Taint } from '#engine/api/generated/core-v1'
+import { seconds } from '#engine/sim/time'
 import type { Scenario } from '../../scenario/scenario'
 import { bootGoldenCluster, createObject, listItems, sendRequest } from './http'
 import { differences, maskText } from './mask'

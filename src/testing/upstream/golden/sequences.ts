@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { WatchEvent } from '../../../client/request'
-import { millis, seconds } from '../../../sim/time'
+import type { WatchEvent } from '#engine/client/request'
+import { millis, seconds } from '#engine/sim/time'
 import type { Scenario } from '../../scenario/scenario'
 import {
   apiRequest,

@@ -1,4 +1,4 @@
-import type { ConfChangeSingle, ConfChangeType } from '../../../control-plane/raft/index'
+import type { ConfChangeSingle, ConfChangeType } from '#engine/control-plane/raft/index'
 
 const TYPES: Readonly<Record<string, ConfChangeType>> = {
   v: 'ConfChangeAddNode',

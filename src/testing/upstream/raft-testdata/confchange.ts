@@ -4,8 +4,8 @@ import {
   enterJoint,
   leaveJoint,
   simpleChange,
-} from '../../../control-plane/raft/confchange/changer'
-import { describeConfig, EMPTY_CONFIG } from '../../../control-plane/raft/tracker/config'
+} from '#engine/control-plane/raft/confchange/changer'
+import { describeConfig, EMPTY_CONFIG } from '#engine/control-plane/raft/tracker/config'
 import { parseConfChanges } from './conf-changes'
 import type { Directive } from './datadriven'
 import { describeProgress } from './progress-map'

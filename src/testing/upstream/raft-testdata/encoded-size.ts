@@ -1,4 +1,4 @@
-import { asV2, confChangeOf, type Entry, type EntrySize } from '../../../control-plane/raft/index'
+import { asV2, confChangeOf, type Entry, type EntrySize } from '#engine/control-plane/raft/index'
 
 function varintSize(value: number): number {
   let size = 1

@@ -1,4 +1,4 @@
-import { describeEntries } from '../../../control-plane/raft/describe'
+import { describeEntries } from '#engine/control-plane/raft/describe'
 import {
   type ConfChange,
   describeMessage,
@@ -7,7 +7,7 @@ import {
   LOCAL_APPLY_THREAD,
   type Message,
   type Snapshot,
-} from '../../../control-plane/raft/index'
+} from '#engine/control-plane/raft/index'
 import { Member, type MemberOptions } from './interaction-member'
 import { Output } from './output'
 import { describeProgress } from './progress-map'

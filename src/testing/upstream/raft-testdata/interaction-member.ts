@@ -8,7 +8,7 @@ import {
   type Message,
   RawNode,
   type Snapshot,
-} from '../../../control-plane/raft/index'
+} from '#engine/control-plane/raft/index'
 import { encodedSize } from './encoded-size'
 import type { Output } from './output'
 

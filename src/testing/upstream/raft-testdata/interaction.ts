@@ -1,4 +1,4 @@
-import type { ConfChangeTransition } from '../../../control-plane/raft/index'
+import type { ConfChangeTransition } from '#engine/control-plane/raft/index'
 import { parseConfChanges } from './conf-changes'
 import { type Command, type Directive, type DirectiveArg, parseCommand } from './datadriven'
 import { InteractionEnv, type Recipient } from './interaction-env'

@@ -1,4 +1,4 @@
-import type { Logger } from '../../../control-plane/raft/index'
+import type { Logger } from '#engine/control-plane/raft/index'
 
 const LEVELS: readonly string[] = ['DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL', 'NONE']
 const NONE = LEVELS.indexOf('NONE')

@@ -1,4 +1,4 @@
-import type { Progress } from '../../../control-plane/raft/index'
+import type { Progress } from '#engine/control-plane/raft/index'
 
 /**
  * Formats each member's replication progress on one line, sorted by ID, like etcd-io/raft's

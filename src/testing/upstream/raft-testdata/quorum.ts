@@ -3,13 +3,13 @@ import {
   jointCommittedIndex,
   jointIds,
   jointVoteResult,
-} from '../../../control-plane/raft/quorum/joint'
+} from '#engine/control-plane/raft/quorum/joint'
 import {
   type AckedIndexer,
   type MajorityConfig,
   majorityCommittedIndex,
   majorityVoteResult,
-} from '../../../control-plane/raft/quorum/majority'
+} from '#engine/control-plane/raft/quorum/majority'
 import type { Directive } from './datadriven'
 
 class AckedMap extends Map<number, number> implements AckedIndexer {

@@ -7,8 +7,8 @@
 // - A program for --machines. It is called with `power-off NODE`, `power-on NODE`, `cut NODE`,
 //   `heal NODE`, or `on NODE LINE` to run a shell line as root.
 // Record disk-pressure last, because the kubelet then deletes the images. Then run `npm run format`.
-import type { Node } from '../../../api/generated/core-v1'
-import { parseArguments, parseIntegerFlag, UsageError } from '../../../hosts/server/command-line'
+import type { Node } from '#engine/api/generated/core-v1'
+import { parseArguments, parseIntegerFlag, UsageError } from '#hosts/command/command-line'
 import { unacceptedDifferences } from './accepted'
 import { playReal, type RealCluster } from './play-real'
 import { playSimulated } from './play-simulated'

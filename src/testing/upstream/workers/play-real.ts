@@ -2,7 +2,7 @@
 import { execFile, execFileSync, spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import { setTimeout } from 'node:timers/promises'
-import { resourcePath } from '../../../api/object'
+import { resourcePath } from '#engine/api/object'
 import {
   faultyNode,
   type Observation,

@@ -1,7 +1,7 @@
 // Plays a scenario on a simulated cluster that resembles the recorded one.
-import type { KubeObject } from '../../../api/object'
-import type { LabCommand } from '../../../lab/commands/commands'
-import { seconds } from '../../../sim/time'
+import type { KubeObject } from '#engine/api/object'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import { seconds } from '#engine/sim/time'
 import { scenario } from '../../scenario/scenario'
 import { workstationAt } from '../../workstation/workstation'
 import { images } from './scenarios/parts'

@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { diffArrays } from 'diff'
 import { parse, stringify } from 'yaml'
-import { groupBy } from '../../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
 import type { Observation, Script, Timer } from './script'
 import { type Line, timelineOf } from './timeline'
 

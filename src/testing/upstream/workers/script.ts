@@ -1,6 +1,6 @@
 // A scenario for workers, as data that plays on a real cluster and on Kubarium.
-import type { KubeObject, ResourceRef } from '../../../api/object'
-import { ENDPOINTSLICES, EVENTS, NODES, PODS } from '../../../api/resources'
+import type { KubeObject, ResourceRef } from '#engine/api/object'
+import { ENDPOINTSLICES, EVENTS, NODES, PODS } from '#engine/api/resources'
 
 export type Fault = 'power-off' | 'power-on' | 'cut' | 'heal'
 

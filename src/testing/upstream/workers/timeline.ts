@@ -1,9 +1,9 @@
 // Turns what a player observed into lines of text that two clusters can agree on.
-import type { Event, Node, Pod } from '../../../api/generated/core-v1'
-import type { EndpointSlice } from '../../../api/generated/discovery-v1'
-import { containerStatusesOf } from '../../../api/machinery/pod-containers'
-import type { KubeObject } from '../../../api/object'
-import { POD_PRINTER } from '../../../api/tables/pod'
+import type { Event, Node, Pod } from '#engine/api/generated/core-v1'
+import type { EndpointSlice } from '#engine/api/generated/discovery-v1'
+import type { KubeObject } from '#engine/api/object'
+import { POD_PRINTER } from '#engine/api/tables/pod'
+import { containerStatusesOf } from '#engine/api/workloads/pod-containers'
 import { faultyNode, type Observation, type Script, stepText } from './script'
 
 export interface Line {

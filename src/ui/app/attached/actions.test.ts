@@ -1,9 +1,9 @@
 // @vitest-environment jsdom
 // Runs every action that an attached page offers, against an engine that stands in for the cluster.
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import * as extras from '../../../cluster/extras'
-import { Engine } from '../../../hosts/engine/engine'
-import { defaultSpec } from '../../../lab/spec/spec'
+import * as extras from '#engine/cluster/extras'
+import { defaultSpec } from '#engine/lab/spec/spec'
+import { Engine } from '#hosts/worker/engine'
 import type { ObjectAction, UiAction } from '../../commands/action'
 import { actionsFor } from '../../commands/actions'
 import { actionDialogStore } from '../../commands/dialog-state'

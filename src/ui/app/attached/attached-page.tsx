@@ -1,7 +1,7 @@
 // The start of the page on a real cluster. The simulator never loads this chunk.
 import { createRoot } from 'react-dom/client'
-import { AttachError, connectAttached } from '../../../hosts/engine/attached-client'
-import { attachPath } from '../../../lab/host/attachment'
+import { attachPath } from '#engine/lab/host/attachment'
+import { AttachError, connectAttached } from '#hosts/worker/attached-client'
 import { isServedByAttach } from '../../base/modes/attach-mode'
 import { type AttachedSession, openAttachedSession } from '../../session/attached/session'
 import { PageContext } from '../../session/owners/contexts'

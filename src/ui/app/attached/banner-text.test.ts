@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { ResourceRef } from '../../../api/object'
-import { DEPLOYMENTS, EVENTS, LEASES, NODES, PODS, SECRETS } from '../../../api/resources'
-import type { Attachment } from '../../../lab/host/attachment'
+import type { ResourceRef } from '#engine/api/object'
+import { DEPLOYMENTS, EVENTS, LEASES, NODES, PODS, SECRETS } from '#engine/api/resources'
+import type { Attachment } from '#engine/lab/host/attachment'
 import { type AccessByKind, accessKeyOf, type KindAccess } from '../../session/objects/kind-access'
 import {
   blindSpotsSummary,

@@ -1,7 +1,7 @@
 // What the banner says about the connection, and about the objects that the page can't see.
-import type { ResourceRef } from '../../../api/object'
-import { PODS } from '../../../api/resources'
-import type { Attachment } from '../../../lab/host/attachment'
+import type { ResourceRef } from '#engine/api/object'
+import { PODS } from '#engine/api/resources'
+import type { Attachment } from '#engine/lab/host/attachment'
 import { formatCount, formatList } from '../../base/words'
 import type { ConnectionHealth } from '../../session/attached/connection-monitor'
 import { type AccessByKind, accessTo, type KindAccess } from '../../session/objects/kind-access'

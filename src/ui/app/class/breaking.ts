@@ -1,11 +1,11 @@
 // Lets the class vote, in rounds, on a machine to power off or a pod to delete.
 
-import { keyOf, resourcePath, splitKey } from '../../../api/object'
-import { PODS } from '../../../api/resources'
-import { CHOICES_MAX, SENTENCE_LENGTH_MAX } from '../../../class/limits'
-import { countVotes } from '../../../class/room'
-import { clip } from '../../../class/state'
-import { isSystemNamespace } from '../../../lab/spec/system-namespaces'
+import { keyOf, resourcePath, splitKey } from '#engine/api/object'
+import { PODS } from '#engine/api/resources'
+import { isSystemNamespace } from '#engine/lab/spec/system-namespaces'
+import { CHOICES_MAX, SENTENCE_LENGTH_MAX } from '#teaching/live-class/limits'
+import { countVotes } from '#teaching/live-class/room'
+import { clip } from '#teaching/live-class/state'
 import { formatCount } from '../../base/words'
 import { runLab } from '../../commands/lab'
 import { describeApiError, isSuccess } from '../../commands/requests'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { onlineIn } from '../../../class/room'
+import { onlineIn } from '#teaching/live-class/room'
 import { Button } from '../../base/controls/button'
 import { DialogFrame } from '../../base/controls/dialog-frame'
 import { usePage } from '../../session/owners/contexts'

@@ -1,4 +1,4 @@
-import { isFinal, type LinkStatus } from '../../../class/link'
+import { isFinal, type LinkStatus } from '#teaching/live-class/link'
 import { Button } from '../../base/controls/button'
 import { MessageRow } from '../../narrator/message-row'
 import { usePage } from '../../session/owners/contexts'

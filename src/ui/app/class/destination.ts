@@ -1,9 +1,9 @@
 // The file with which the teacher brings the class to a lesson's step or to a cluster.
 
-import { parseJson } from '../../../class/messages'
-import { type Input, isSpeed, stepBegunBy } from '../../../lab/runs/run'
-import { type ClassRules, parseRules } from '../../../lessons/exam/class-rules'
-import { isPlainObject } from '../../../std/plain-object'
+import { type Input, isSpeed, stepBegunBy } from '#engine/lab/runs/run'
+import { isPlainObject } from '#engine/std/plain-object'
+import { type ClassRules, parseRules } from '#teaching/lessons/exam/class-rules'
+import { parseJson } from '#teaching/live-class/messages'
 import { readSetting, writeSetting } from '../../base/saved-data'
 import { isPracticing, receiveRules } from '../../lessons/exam/attempts'
 import { openLesson } from '../../lessons/opening'

@@ -1,4 +1,4 @@
-import { JOIN_PATH } from '../../../class/messages'
+import { JOIN_PATH } from '#teaching/live-class/messages'
 import { Button } from '../../base/controls/button'
 import { scopeOf } from '../../base/modes/class-members'
 import { navigateAs } from '../../base/modes/tab-student'

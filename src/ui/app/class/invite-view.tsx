@@ -1,8 +1,8 @@
 // The students' address, large enough for the back row.
 import { useMemo, useState } from 'react'
 import { renderSVG } from 'uqr'
-import { type ClassInfo, JOIN_PATH } from '../../../class/messages'
-import { onlineIn } from '../../../class/room'
+import { type ClassInfo, JOIN_PATH } from '#teaching/live-class/messages'
+import { onlineIn } from '#teaching/live-class/room'
 import { Button } from '../../base/controls/button'
 import { RadioButtons } from '../../base/controls/fields'
 import { isLoopback } from '../../base/modes/loopback'

@@ -1,6 +1,6 @@
 // What a student's page sends when the teacher opens its cluster.
-import { serializeRun } from '../../../lab/runs/run-file'
-import { plainText } from '../../../lessons/format/plain-text'
+import { serializeRun } from '#engine/lab/runs/run-file'
+import { plainText } from '#teaching/lessons/format/plain-text'
 import { runFileOf } from '../../lessons/stored-run-file'
 import { currentSharedPage } from '../../runs/shared-page'
 import type { Page } from '../../session/owners/page'

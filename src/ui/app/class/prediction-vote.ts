@@ -1,6 +1,6 @@
 // Makes a student's prediction in a lesson or an example their vote, and their vote the prediction.
-import type { Poll } from '../../../class/state'
-import type { StudentClient } from '../../../class/student-client'
+import type { Poll } from '#teaching/live-class/state'
+import type { StudentClient } from '#teaching/live-class/student-client'
 import { answerQuestion } from '../../lessons/lesson-actions'
 import { showsQuestion } from '../../lessons/presenter/slides'
 import { questionOf } from '../../lessons/presenter/votes'

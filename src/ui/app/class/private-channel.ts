@@ -1,6 +1,6 @@
 // The channel between the teacher's window that has the connection, and the private screens.
-import type { Student } from '../../../class/state'
-import type { TeacherView } from '../../../class/teacher-client'
+import type { Student } from '#teaching/live-class/state'
+import type { TeacherView } from '#teaching/live-class/teacher-client'
 import { teacherSecret } from '../../base/modes/class-secret'
 
 /** How long a newly opened teacher's link waits for a window that already has the class. */

@@ -1,7 +1,7 @@
 // What the window with the connection does for the private screen.
-import { isFinal } from '../../../class/link'
-import type { Student } from '../../../class/state'
-import { privateScreenQuery, teacherFragmentPrefix } from '../../../class/teacher-link'
+import { isFinal } from '#teaching/live-class/link'
+import type { Student } from '#teaching/live-class/state'
+import { privateScreenQuery, teacherFragmentPrefix } from '#teaching/live-class/teacher-link'
 import { teacherSecret } from '../../base/modes/class-secret'
 import type { Page } from '../../session/owners/page'
 import { homeStore } from '../../session/owners/stores'

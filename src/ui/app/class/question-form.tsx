@@ -1,5 +1,5 @@
 import { type FormEvent, useState } from 'react'
-import { CHOICES_MAX, SENTENCE_LENGTH_MAX } from '../../../class/limits'
+import { CHOICES_MAX, SENTENCE_LENGTH_MAX } from '#teaching/live-class/limits'
 import { Button } from '../../base/controls/button'
 import { usePage } from '../../session/owners/contexts'
 import { openDialog } from '../../session/view/ui-state'

@@ -1,5 +1,5 @@
 // Where the class is, and its most common mistake.
-import { commonMistakeIn, lessonsIn, type Room, stepsOf } from '../../../class/room'
+import { commonMistakeIn, lessonsIn, type Room, stepsOf } from '#teaching/live-class/room'
 import { formatCount } from '../../base/words'
 
 const LESSONS_SHOWN_MAX = 2

@@ -2,7 +2,7 @@
 
 import { ClipboardCheck, MapPin, QrCode, Vote, Zap } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
-import type { Student } from '../../../class/state'
+import type { Student } from '#teaching/live-class/state'
 import { Button } from '../../base/controls/button'
 import { Toggle } from '../../base/controls/toggle'
 import { usePage } from '../../session/owners/contexts'

@@ -1,6 +1,6 @@
 import { Undo2 } from 'lucide-react'
 import { useState } from 'react'
-import { labelOf } from '../../../class/room'
+import { labelOf } from '#teaching/live-class/room'
 import { Button } from '../../base/controls/button'
 import { clockText } from '../../base/time'
 import { returnToPresent } from '../../lessons/lesson-actions'

@@ -1,7 +1,8 @@
 // Shows a copy of a student's cluster on the teacher's stage, as a rewind. The teacher's own run waits.
-import type { Student } from '../../../class/state'
-import { commandsIn, type TypedCommand } from '../../../lab/runs/run-contents'
-import { parseRun } from '../../../lab/runs/run-file'
+
+import { commandsIn, type TypedCommand } from '#engine/lab/runs/run-contents'
+import { parseRun } from '#engine/lab/runs/run-file'
+import type { Student } from '#teaching/live-class/state'
 import { returnToPresent } from '../../lessons/lesson-actions'
 import { openLesson } from '../../lessons/opening'
 import { leaveLesson } from '../../lessons/track-lesson'

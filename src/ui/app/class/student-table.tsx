@@ -1,8 +1,14 @@
 import './student-table.css'
 import { Check, Hand, type LucideIcon, TriangleAlert, WifiOff } from 'lucide-react'
 import { memo, useCallback, useRef, useState } from 'react'
-import { byUrgency, type Condition, conditionOf, labelOf, type Room } from '../../../class/room'
-import type { Place, Student } from '../../../class/state'
+import {
+  byUrgency,
+  type Condition,
+  conditionOf,
+  labelOf,
+  type Room,
+} from '#teaching/live-class/room'
+import type { Place, Student } from '#teaching/live-class/state'
 import { Button } from '../../base/controls/button'
 import type { RowAction } from './private-channel'
 

@@ -1,8 +1,8 @@
 // How the teacher's destinations and questions reach a student's lesson.
 import { expect, it } from 'vitest'
-import { StudentClient } from '../../../class/student-client'
-import { openRules } from '../../../lessons/exam/class-rules'
-import exam from '../../../lessons/exam/testdata/sample.md?raw'
+import { openRules } from '#teaching/lessons/exam/class-rules'
+import { StudentClient } from '#teaching/live-class/student-client'
+import exam from '../../../teaching/lessons/exam/testdata/sample.md?raw'
 import { renderPage } from '../../../testing/page/page'
 import { openLesson } from '../../lessons/opening'
 import { progressIn } from '../../lessons/progress'

@@ -1,10 +1,10 @@
 // Connects a student's playground to the class. Its storage has only the work of this class.
 
-import { SENTENCE_LENGTH_MAX, TITLE_LENGTH_MAX } from '../../../class/limits'
-import { JOIN_PATH } from '../../../class/messages'
-import { clip, type LessonName, type Place } from '../../../class/state'
-import type { StudentClient } from '../../../class/student-client'
-import { plainText } from '../../../lessons/format/plain-text'
+import { plainText } from '#teaching/lessons/format/plain-text'
+import { SENTENCE_LENGTH_MAX, TITLE_LENGTH_MAX } from '#teaching/live-class/limits'
+import { JOIN_PATH } from '#teaching/live-class/messages'
+import { clip, type LessonName, type Place } from '#teaching/live-class/state'
+import type { StudentClient } from '#teaching/live-class/student-client'
 import { deliverProgress } from '../../base/modes/carried-progress'
 import { findMembership } from '../../base/modes/class-members'
 import { connectStudent } from '../../join/memberships'

@@ -1,5 +1,5 @@
 import { Hand, Users } from 'lucide-react'
-import { conditionOf, onlineIn } from '../../../class/room'
+import { conditionOf, onlineIn } from '#teaching/live-class/room'
 import { Button } from '../../base/controls/button'
 import { formatCount } from '../../base/words'
 import { usePage } from '../../session/owners/contexts'

@@ -1,8 +1,8 @@
 // Connects the teacher's page to the relay.
 import { useStore } from 'zustand'
-import { parseJson } from '../../../class/messages'
-import type { Room } from '../../../class/room'
-import { TeacherClient, type TeacherView } from '../../../class/teacher-client'
+import { parseJson } from '#teaching/live-class/messages'
+import type { Room } from '#teaching/live-class/room'
+import { TeacherClient, type TeacherView } from '#teaching/live-class/teacher-client'
 import { teacherSecret } from '../../base/modes/class-secret'
 import { storageKey } from '../../base/saved-data'
 import { sessionItems } from '../../base/session-items'

@@ -1,7 +1,8 @@
 // What the teacher has begun in this tab. It survives a reload, so that the page can send it again.
-import { parseJson } from '../../../class/messages'
-import type { Destination, Poll } from '../../../class/state'
-import { isPlainObject } from '../../../std/plain-object'
+
+import { isPlainObject } from '#engine/std/plain-object'
+import { parseJson } from '#teaching/live-class/messages'
+import type { Destination, Poll } from '#teaching/live-class/state'
 import { teacherSecret } from '../../base/modes/class-secret'
 import { storageKey } from '../../base/saved-data'
 import { sessionItems } from '../../base/session-items'

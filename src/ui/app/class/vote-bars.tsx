@@ -1,6 +1,6 @@
 // The votes that no slide shows, above the teacher's page.
 import { Undo2 } from 'lucide-react'
-import { countVotes, onlineIn } from '../../../class/room'
+import { countVotes, onlineIn } from '#teaching/live-class/room'
 import { Button } from '../../base/controls/button'
 import { formatCount } from '../../base/words'
 import { letterOf } from '../../join/ballot'

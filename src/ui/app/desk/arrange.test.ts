@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { randomStream } from '../../../sim/random'
+import { randomStream } from '#engine/sim/random'
 import { overlaps, type Rect } from '../../base/rect'
 import { presenterTypeScale } from '../../session/view/presenter-mode'
 import { arrangeDesk, chooseArrangement } from './arrange'

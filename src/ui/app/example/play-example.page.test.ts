@@ -1,7 +1,7 @@
 // An example plays in front of the user's page, and leaves all of it as it was.
 import { expect, it, vi } from 'vitest'
-import { StudentClient } from '../../../class/student-client'
-import { examples, loadExample } from '../../../lessons/examples/catalog'
+import { examples, loadExample } from '#teaching/lessons/examples/catalog'
+import { StudentClient } from '#teaching/live-class/student-client'
 import { web } from '../../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../../testing/page/page'
 import { exampleActions } from '../../editor/editor-actions'

@@ -1,9 +1,10 @@
 // Plays an example on a page of its own, in front of the user's.
-import { parseJson } from '../../../class/messages'
-import { findExample, loadExample } from '../../../lessons/examples/catalog'
-import type { LessonFile } from '../../../lessons/format/lesson'
-import { solutionMoves } from '../../../lessons/format/moves'
-import { parseLesson } from '../../../lessons/format/parse-lesson'
+
+import { findExample, loadExample } from '#teaching/lessons/examples/catalog'
+import type { LessonFile } from '#teaching/lessons/format/lesson'
+import { solutionMoves } from '#teaching/lessons/format/moves'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
+import { parseJson } from '#teaching/live-class/messages'
 import { clickerMoveOf } from '../../base/input/clicker'
 import { isInOverlay } from '../../base/input/shortcut-handler'
 import { storageKey } from '../../base/saved-data'

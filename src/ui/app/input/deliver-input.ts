@@ -2,12 +2,12 @@ import { openOverlays } from '../../base/controls/open-overlays'
 import { requestEditorAction } from '../../editor/editor-commands'
 import type { OpenOthers } from '../../editor/files/open-chosen'
 import { editorRequestsStore } from '../../editor/requests'
+import { openDroppedDump } from '../../import-export/copy/dropped-dump'
 import { supports } from '../../session/capabilities'
 import type { Page } from '../../session/owners/page'
 import { perPage } from '../../session/owners/stores'
 import { notify } from '../../session/view/ui-state'
 import { inputQueueStore, type QueuedInput } from '../../session/work/input-queue'
-import { openDroppedDump } from '../../transfer/copy/dropped-dump'
 import { openClassFiles } from '../share/lesson-inputs'
 
 /** Delivers a page's queued inputs and all later ones, each after the previous one has finished. */

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { defaultSpec } from '../../../lab/spec/spec'
+import { defaultSpec } from '#engine/lab/spec/spec'
 import { clearBrowserStorage, closePage, mountPage } from '../../../testing/page/lifecycle'
 import { web } from '../../../testing/page/manifests'
 import { renderPage, TestPage } from '../../../testing/page/page'

@@ -1,9 +1,9 @@
 // The page copies every open tab into the run before a command. A closed one must not leave with it.
 import { expect, it } from 'vitest'
-import { startEngine } from '../../../hosts/server/lesson-check'
-import { parseRun, serializeRun } from '../../../lab/runs/run-file'
-import { serializeResult } from '../../../lessons/results/result-file'
-import { checkFile, resultRows } from '../../../lessons/results/result-rows'
+import { parseRun, serializeRun } from '#engine/lab/runs/run-file'
+import { startEngine } from '#hosts/command/lesson-check'
+import { serializeResult } from '#teaching/lessons/results/result-file'
+import { checkFile, resultRows } from '#teaching/lessons/results/result-rows'
 import { renderPage } from '../../../testing/page/page'
 import { packText } from '../../base/sharing/packed-text'
 import { findTab, tabsStore } from '../../editor/tabs/tabs'

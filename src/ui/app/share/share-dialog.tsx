@@ -1,6 +1,6 @@
 import { Code, Link, TriangleAlert } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { filesIn } from '../../../lab/runs/run-contents'
+import { filesIn } from '#engine/lab/runs/run-contents'
 import { Button } from '../../base/controls/button'
 import { DialogFrame } from '../../base/controls/dialog-frame'
 import { TextField } from '../../base/controls/fields'

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { parseRun } from '../../../lab/runs/run-file'
+import { parseRun } from '#engine/lab/runs/run-file'
 import { decodeRunHash } from '../../runs/link'
 import { parseSharedPage } from '../../runs/shared-page'
 

@@ -1,6 +1,6 @@
 // Shows why the page is waiting. It is plain DOM with its own styles, because the files that it
 // waits for may be React's or the page's styles.
-import { currentOutage, type Outage, subscribeToOutage } from '../../../site/outage'
+import { currentOutage, type Outage, subscribeToOutage } from '#page-loader/outage'
 import { packagedLesson } from '../modes/scorm-mode'
 
 const WAITING = 'Waiting for the network. Kubarium continues when the connection is back.'

@@ -1,4 +1,4 @@
-import { attachMetaName, attachTokenParameter } from '../../../lab/host/attachment'
+import { attachMetaName, attachTokenParameter } from '#engine/lab/host/attachment'
 import { hasQueryFlag } from '../sharing/trim-link'
 
 /** The query parameter with which the page of `kubarium attach` starts the simulator instead. */

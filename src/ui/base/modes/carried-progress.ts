@@ -1,8 +1,8 @@
 // A progress file on its way from the light page, which takes its seat, to the playground.
 import { createStore, del, get, set } from 'idb-keyval'
-import { type Membership, parseMembership } from '../../../class/membership'
-import { parseJson } from '../../../class/messages'
-import { isPlainObject } from '../../../std/plain-object'
+import { isPlainObject } from '#engine/std/plain-object'
+import { type Membership, parseMembership } from '#teaching/live-class/membership'
+import { parseJson } from '#teaching/live-class/messages'
 import { membershipFor, scopeOf } from './class-members'
 
 export const PROGRESS_BYTES_MAX = 128 * 1024 * 1024

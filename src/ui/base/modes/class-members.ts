@@ -1,7 +1,8 @@
 // The students who have joined a class in this browser. Each has a seat, and stored work of their own.
-import { CODE_LENGTH, randomCode } from '../../../class/code'
-import { type Membership, parseMembership } from '../../../class/membership'
-import { isPlainObject } from '../../../std/plain-object'
+
+import { isPlainObject } from '#engine/std/plain-object'
+import { CODE_LENGTH, randomCode } from '#teaching/live-class/code'
+import { type Membership, parseMembership } from '#teaching/live-class/membership'
 import { readSetting, writeSetting } from '../saved-data'
 import { studentScope } from './class-mode'
 

@@ -1,5 +1,5 @@
 // The secret that makes a tab the teacher's page of `kubarium class`.
-import { teacherFragmentPrefix } from '../../../class/teacher-link'
+import { teacherFragmentPrefix } from '#teaching/live-class/teacher-link'
 import { storageKey } from '../saved-data'
 import { sessionItems } from '../session-items'
 import { trimLink } from '../sharing/trim-link'

@@ -1,4 +1,4 @@
-import { type PackagedLesson, scormMetaName } from '../../../lessons/packaged-lesson'
+import { type PackagedLesson, scormMetaName } from '#teaching/lessons/packaged-lesson'
 
 /** Undefined unless the page is part of a SCORM package. */
 export function packagedLesson(): PackagedLesson | undefined {

@@ -4,7 +4,7 @@ import {
   type DecodeFailure,
   decodeHead,
   decodeText,
-} from '../../../std/decode-text'
+} from '#engine/std/decode-text'
 
 export type ChosenFile = Pick<File, 'name' | 'size' | 'arrayBuffer'>
 

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { randomStream } from '../../../sim/random'
+import { randomStream } from '#engine/sim/random'
 
 const html = document.documentElement
 const nodeMembers = Object.getOwnPropertyDescriptors(Node.prototype)

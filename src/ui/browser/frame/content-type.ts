@@ -1,6 +1,6 @@
 // A response's type and encoding, after the WHATWG standards MIME Sniffing and Encoding.
-import type { WebResource } from '../../../lab/traffic/web-page'
-import { toByteArray } from '../../../std/bytes'
+import type { WebResource } from '#engine/lab/traffic/web-page'
+import { toByteArray } from '#engine/std/bytes'
 
 const sniffedBytesMax = 1024
 

@@ -1,6 +1,6 @@
 // The one document that the frame loads. Pages arrive as messages and replace its content, so a
 // new page neither flickers nor enters the real browser's history.
-import type { Navigation } from '../../../lab/traffic/web-page'
+import type { Navigation } from '#engine/lab/traffic/web-page'
 
 /** Precedes the URL of each link and form, so that the real browser can't follow it. */
 export const inertUrlPrefix = 'about:blank#'

@@ -1,4 +1,4 @@
-import type { WebResource } from '../../../lab/traffic/web-page'
+import type { WebResource } from '#engine/lab/traffic/web-page'
 import { limitedCounter } from '../../base/html/limits'
 import { dataUrlOf, decodeBody } from './content-type'
 import { absoluteWebUrl } from './web-url'

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import type { Navigation, WebPage } from '../../../lab/traffic/web-page'
+import type { Navigation, WebPage } from '#engine/lab/traffic/web-page'
 import { type FrameContent, frameDocument } from './frame-document'
 import { renderPage } from './render-page'
 import { absoluteWebUrl } from './web-url'

@@ -1,6 +1,6 @@
 // @vitest-environment jsdom
 import { expect, it } from 'vitest'
-import { bytesOf } from '../../../std/bytes'
+import { bytesOf } from '#engine/std/bytes'
 import { renderPage } from './render-page'
 import { sanitize } from './sanitize'
 

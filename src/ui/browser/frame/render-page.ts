@@ -1,4 +1,4 @@
-import type { WebPage } from '../../../lab/traffic/web-page'
+import type { WebPage } from '#engine/lab/traffic/web-page'
 import {
   enforceLimit,
   enforceWordLimit,

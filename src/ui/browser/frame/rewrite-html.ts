@@ -1,6 +1,6 @@
 // Makes a page self-contained, before the browser's own parser receives any of it.
 import { serialize, defaultTreeAdapter as tree } from 'parse5'
-import type { WebPage } from '../../../lab/traffic/web-page'
+import type { WebPage } from '#engine/lab/traffic/web-page'
 import { enforceWordLimit, limitedCounter } from '../../base/html/limits'
 import { type ParsedElement, parseHtml } from '../../base/html/parse-html'
 import { inertUrlPrefix } from './frame-document'

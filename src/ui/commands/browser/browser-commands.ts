@@ -1,5 +1,5 @@
-import type { BrowserButton } from '../../../lab/traffic/browser'
-import type { Navigation } from '../../../lab/traffic/web-page'
+import type { BrowserButton } from '#engine/lab/traffic/browser'
+import type { Navigation } from '#engine/lab/traffic/web-page'
 import type { Session } from '../../session/owners/session'
 import { browserPanelStore, browserSizeStore } from '../../session/view/browser-state'
 import { uiStore } from '../../session/view/ui-state'

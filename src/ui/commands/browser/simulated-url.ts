@@ -1,4 +1,4 @@
-import { anyWorker } from '../../../lab/commands/commands'
+import { anyWorker } from '#engine/lab/commands/commands'
 import { isEmbedded } from '../../base/modes/embedded'
 import { viewsOf } from '../../kinds/cluster/views'
 import { supports } from '../../session/capabilities'

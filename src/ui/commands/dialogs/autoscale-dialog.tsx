@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { Deployment } from '../../../api/generated/apps-v1'
+import type { Deployment } from '#engine/api/generated/apps-v1'
 import { NumberInput } from '../../base/controls/fields'
 import { useSession } from '../../session/owners/contexts'
 import { autoscale } from '../workloads/autoscale'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { RuntimeName } from '../../../lab/spec/spec'
+import type { RuntimeName } from '#engine/lab/spec/spec'
 import { NumberInput, RadioButtons, TextField } from '../../base/controls/fields'
 import { formatCount } from '../../base/words'
 import { workerRuntimes } from '../../kinds/machine/runtimes'

@@ -1,12 +1,12 @@
 import { useState } from 'react'
-import type { PersistentVolumeClaim } from '../../../api/generated/core-v1'
+import type { PersistentVolumeClaim } from '#engine/api/generated/core-v1'
 import {
   addQuantity,
   compareQuantity,
   formatQuantity,
   mustQuantity,
   parseQuantity,
-} from '../../../api/machinery/quantity'
+} from '#engine/api/machinery/quantity'
 import { TextField } from '../../base/controls/fields'
 import { namespaceSuffix } from '../../session/objects/listed-objects'
 import { pathOf, subjectOf } from '../../session/objects/object-path'

@@ -2,7 +2,7 @@
 import { act, type ReactNode } from 'react'
 import { createRoot, type Root } from 'react-dom/client'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { LabCommand } from '../../../lab/commands/commands'
+import type { LabCommand } from '#engine/lab/commands/commands'
 import { lab } from '../../kinds/machine/lab-fixture'
 import { PageProvider } from '../../session/owners/page-provider'
 import { sessionFixture } from '../../session/owners/session-fixture'

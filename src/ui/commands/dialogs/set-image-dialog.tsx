@@ -21,7 +21,7 @@ function useTags(repository: string, currentTag: string): readonly TagChoice[] {
   useEffect(() => {
     let isStale = false
     const name = officialName(repository)
-    void import('../../../api/machinery/image-tags').then(({ suggestedTags }) => {
+    void import('#engine/api/images/image-tags').then(({ suggestedTags }) => {
       if (!isStale) setOffered(name === undefined ? [] : suggestedTags(name, OFFERED_MAX))
     })
     return () => {

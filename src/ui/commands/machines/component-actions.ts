@@ -1,6 +1,6 @@
 import { Hammer } from 'lucide-react'
-import type { MachineState, ProcessState } from '../../../lab/state'
-import { compareText } from '../../../std/go-text'
+import type { MachineState, ProcessState } from '#engine/lab/state'
+import { compareText } from '#engine/std/go-text'
 import {
   type ComponentId,
   componentIds,

@@ -1,7 +1,7 @@
 // The actions of an etcd member. Back up and Restore run etcdctl and etcdutl in the terminal.
 import { DatabaseBackup, Download, HardDrive } from 'lucide-react'
-import { backupLines, restoreLines, snapshotFile } from '../../../lab/commands/etcd-commands'
-import type { MachineState } from '../../../lab/state'
+import { backupLines, restoreLines, snapshotFile } from '#engine/lab/commands/etcd-commands'
+import type { MachineState } from '#engine/lab/state'
 import { formatList } from '../../base/words'
 import { componentSubject } from '../../kinds/machine/component-catalog'
 import { etcdMachines } from '../../kinds/machine/etcd'

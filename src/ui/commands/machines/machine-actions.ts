@@ -16,7 +16,7 @@ import {
   Unplug,
   Waypoints,
 } from 'lucide-react'
-import type { LabState, MachineState } from '../../../lab/state'
+import type { LabState, MachineState } from '#engine/lab/state'
 import { machineView } from '../../kinds/machine/state'
 import { needing } from '../../session/capabilities'
 import type { Session } from '../../session/owners/session'

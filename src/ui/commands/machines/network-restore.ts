@@ -1,5 +1,5 @@
-import type { LabCommand } from '../../../lab/commands/commands'
-import type { LabState, LinkState, MachineState } from '../../../lab/state'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import type { LabState, LinkState, MachineState } from '#engine/lab/state'
 import { cutLinks } from '../../kinds/machine/reach'
 import { isAcross } from '../../kinds/machine/split'
 

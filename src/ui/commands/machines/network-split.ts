@@ -1,4 +1,4 @@
-import type { LabCommand, NetworkGroups } from '../../../lab/commands/commands'
+import type { LabCommand, NetworkGroups } from '#engine/lab/commands/commands'
 import { splitText } from '../../kinds/machine/split'
 import type { Page } from '../../session/owners/page'
 import type { Session } from '../../session/owners/session'

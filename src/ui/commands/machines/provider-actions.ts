@@ -9,9 +9,9 @@ import {
   SquarePlus,
   Trash2,
 } from 'lucide-react'
-import { managedOf } from '../../../lab/spec/spec'
-import type { MachineState } from '../../../lab/state'
-import { compareNaturally } from '../../../std/natural-order'
+import { managedOf } from '#engine/lab/spec/spec'
+import type { MachineState } from '#engine/lab/state'
+import { compareNaturally } from '#engine/std/natural-order'
 import type { Session } from '../../session/owners/session'
 import { type ObjectAction, submenu } from '../action'
 import { setDialog } from '../dialog-state'

@@ -1,5 +1,5 @@
-import type { LabCommand } from '../../../lab/commands/commands'
-import type { ProviderApiState, QuotaName } from '../../../lab/state'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import type { ProviderApiState, QuotaName } from '#engine/lab/state'
 import { providerSubject, quotaLabels } from '../../kinds/cluster/provider'
 import type { Session } from '../../session/owners/session'
 import { runLabAction, subjectOfMachine, undoWith } from './machine-commands'

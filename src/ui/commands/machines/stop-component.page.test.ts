@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { specFromFlags } from '../../../hosts/server/cluster-flags'
-import { managedBy } from '../../../lab/spec/presets'
-import type { ClusterSpec } from '../../../lab/spec/spec'
+import { managedBy } from '#engine/lab/spec/presets'
+import type { ClusterSpec } from '#engine/lab/spec/spec'
+import { specFromFlags } from '#hosts/command/cluster-flags'
 import { web } from '../../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../../testing/page/page'
 import {

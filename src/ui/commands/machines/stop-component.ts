@@ -1,7 +1,7 @@
 // Stop and Start for a component. They type an administrator's commands into the terminal.
 import { CirclePlay, CircleStop } from 'lucide-react'
-import type { MachineState } from '../../../lab/state'
-import { unitNameOf } from '../../../std/unit-name'
+import type { MachineState } from '#engine/lab/state'
+import { unitNameOf } from '#engine/std/unit-name'
 import { formatList } from '../../base/words'
 import {
   type ComponentId,

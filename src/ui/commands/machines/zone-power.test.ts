@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest'
-import type { LabCommand } from '../../../lab/commands/commands'
-import { defaultSpec } from '../../../lab/spec/spec'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import { defaultSpec } from '#engine/lab/spec/spec'
 import { lab, machine } from '../../kinds/machine/lab-fixture'
 import type { Page } from '../../session/owners/page'
 import { pageFixture, sessionFixture } from '../../session/owners/session-fixture'

@@ -1,7 +1,7 @@
 // Powers all machines of a zone off or on at once, as in a data center outage.
 import { Power, PowerOff } from 'lucide-react'
-import type { LabCommand } from '../../../lab/commands/commands'
-import type { MachineState } from '../../../lab/state'
+import type { LabCommand } from '#engine/lab/commands/commands'
+import type { MachineState } from '#engine/lab/state'
 import { formatCount, formatList } from '../../base/words'
 import type { Session } from '../../session/owners/session'
 import { inGroup, type ObjectAction, type PageAction } from '../action'

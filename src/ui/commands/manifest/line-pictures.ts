@@ -1,8 +1,8 @@
 // Finds the picture of each line of an object's text.
-import type { KubeObject } from '../../../api/object'
-import { pictureOf } from '../../../explain/references/field-pictures'
-import type { FieldPath } from '../../../lab/diagnosis/diagnosis'
-import { isPlainObject } from '../../../std/plain-object'
+import type { KubeObject } from '#engine/api/object'
+import { pictureOf } from '#engine/explain/references/field-pictures'
+import type { FieldPath } from '#engine/lab/diagnosis/diagnosis'
+import { isPlainObject } from '#engine/std/plain-object'
 import type { Pictured } from '../show-picture'
 
 export interface LinePicture {

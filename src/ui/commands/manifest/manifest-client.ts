@@ -1,7 +1,7 @@
-import type { ProviderName } from '../../../lab/spec/spec'
-import type { App, Plan } from '../../../manifest/additions/addition'
-import { loadSchema } from '../../../manifest/parse/kubernetes-schema'
-import type { ParsedManifest, TextRange } from '../../../manifest/parse/parse-manifest'
+import type { ProviderName } from '#engine/lab/spec/spec'
+import type { App, Plan } from '#manifest/additions/addition'
+import { loadSchema } from '#manifest/parse/kubernetes-schema'
+import type { ParsedManifest, TextRange } from '#manifest/parse/parse-manifest'
 import type {
   AnnotatedManifest,
   FieldRef,
@@ -13,9 +13,9 @@ import type {
   TriedPlan,
   WriteRequest,
   WriteResult,
-} from '../../../manifest/protocol'
-import type { FormatResult } from '../../../manifest/write/format-manifest'
-import { startWorker } from '../../../site/workers'
+} from '#manifest/protocol'
+import type { FormatResult } from '#manifest/write/format-manifest'
+import { startWorker } from '#page-loader/workers'
 import workerUrl from './manifest.worker?worker&url'
 
 const TIMEOUT_MS = 15_000

@@ -1,16 +1,16 @@
 // The Web Worker behind `ManifestClient`.
-import { findNotes } from '../../../manifest/notes/find-notes'
-import { type Manifest, parseManifest } from '../../../manifest/parse/parse-manifest'
+import { findNotes } from '#manifest/notes/find-notes'
+import { type Manifest, parseManifest } from '#manifest/parse/parse-manifest'
 import type {
   ManifestQuery,
   ManifestReply,
   ManifestRequest,
   ManifestResults,
-} from '../../../manifest/protocol'
-import { textReviewer } from '../../../manifest/repair/review-text'
-import { formatManifest } from '../../../manifest/write/format-manifest'
-import { toYaml } from '../../../manifest/write/to-yaml'
-import { writePlan } from '../../../manifest/write/write-plan'
+} from '#manifest/protocol'
+import { textReviewer } from '#manifest/repair/review-text'
+import { formatManifest } from '#manifest/write/format-manifest'
+import { toYaml } from '#manifest/write/to-yaml'
+import { writePlan } from '#manifest/write/write-plan'
 
 let manifest: Manifest | undefined
 let review: ReturnType<typeof textReviewer> | undefined
@@ -38,7 +38,7 @@ function handleQuery(query: ManifestQuery): Result | Promise<Result> {
       return review?.(query.text)
     case 'try':
       // The API server's rules are large, and the other queries don't wait for them.
-      return import('../../../manifest/trial/try-plan').then(({ tryPlan }) =>
+      return import('#manifest/trial/try-plan').then(({ tryPlan }) =>
         tryPlan(query.app, query.plan),
       )
     case 'write':

@@ -1,8 +1,8 @@
 // Turns the lines of a lesson's `Show` into their pictures. It needs no editor, so the player has it too.
-import type { KubeObject } from '../../../api/object'
-import { findLine } from '../../../lab/lessons/shown-line'
-import type { ShownLine, StageDirection } from '../../../lab/lessons/stage-direction'
-import { parseManifest } from '../../../manifest/parse/parse-manifest'
+import type { KubeObject } from '#engine/api/object'
+import { findLine } from '#engine/lab/lessons/shown-line'
+import type { ShownLine, StageDirection } from '#engine/lab/lessons/stage-direction'
+import { parseManifest } from '#manifest/parse/parse-manifest'
 import { closeUpOfPicture, type Pictured, ruleOfPicture } from '../show-picture'
 import { linePictures } from './line-pictures'
 

@@ -1,4 +1,4 @@
-import { controllerOf, type KubeObject } from '../../../api/object'
+import { controllerOf, type KubeObject } from '#engine/api/object'
 import { namespaceSuffix } from '../../session/objects/listed-objects'
 import { kindTitle } from '../../session/objects/object-path'
 import { type Session, timeOf } from '../../session/owners/session'

@@ -1,6 +1,6 @@
-import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
-import type { KubeObject } from '../../../api/object'
-import { groupBy } from '../../../std/group-by'
+import type { CustomResourceDefinition } from '#engine/api/generated/apiextensions-v1'
+import type { KubeObject } from '#engine/api/object'
+import { groupBy } from '#engine/std/group-by'
 import { groupKindOf, pluralOf } from '../../session/objects/object-path'
 
 export interface KindCount {

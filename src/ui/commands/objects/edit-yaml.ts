@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { LAST_APPLIED } from '../../kinds/objects/last-applied'
 import { kindTitle } from '../../session/objects/object-path'
 import type { Session } from '../../session/owners/session'

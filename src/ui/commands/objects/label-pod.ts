@@ -1,4 +1,4 @@
-import type { Pod } from '../../../api/generated/core-v1'
+import type { Pod } from '#engine/api/generated/core-v1'
 import { shortPodName } from '../../kinds/pod/names'
 import type { Session } from '../../session/owners/session'
 import { inNamespace, kubectl } from '../kubectl'

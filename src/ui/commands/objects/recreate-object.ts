@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { SECOND } from '../../base/time'
 import type { Session } from '../../session/owners/session'
 import { notify } from '../../session/view/ui-state'

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { namespaceSuffix } from '../../session/objects/listed-objects'
 import { kindTitle, pathOf, subjectOf } from '../../session/objects/object-path'
 import type { Session } from '../../session/owners/session'

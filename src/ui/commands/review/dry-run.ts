@@ -1,8 +1,8 @@
 // Interprets the server-side dry run of a write: what it would change, and whether it may be confirmed.
-import { requestInfo } from '../../../api/machinery/request-info'
-import type { KubeObject } from '../../../api/object'
-import type { ObjectOutcome } from '../../../client/connection'
-import { definitionIn } from '../../../manifest/parse/new-definitions'
+import { requestInfo } from '#engine/api/machinery/request-info'
+import type { KubeObject } from '#engine/api/object'
+import type { ObjectOutcome } from '#engine/client/connection'
+import { definitionIn } from '#manifest/parse/new-definitions'
 import { kindOfPlural } from '../../session/objects/object-path'
 import { type ProgramExit, parseStderr } from '../program'
 import { isSecret, withWrittenValues } from './secrets'

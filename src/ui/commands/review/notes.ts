@@ -1,6 +1,6 @@
 // What the user should know before a write, in addition to its command and its dry run.
-import type { KubeObject } from '../../../api/object'
-import type { Attachment } from '../../../lab/host/attachment'
+import type { KubeObject } from '#engine/api/object'
+import type { Attachment } from '#engine/lab/host/attachment'
 import { formatList } from '../../base/words'
 import { originOf } from '../objects/object-text'
 import { isClusterScoped, namedNamespace } from './steps'

@@ -1,8 +1,8 @@
 // Expresses the page's direct API requests as kubectl commands, so that they can be reviewed.
-import { requestInfo } from '../../../api/machinery/request-info'
-import type { KubeObject } from '../../../api/object'
-import { mergeDiff } from '../../../api/patch/strategic-diff'
-import type { ApiRequest } from '../../../client/request'
+import { requestInfo } from '#engine/api/machinery/request-info'
+import type { KubeObject } from '#engine/api/object'
+import { mergeDiff } from '#engine/api/patch/strategic-diff'
+import type { ApiRequest } from '#engine/client/request'
 import { objectArgs } from '../objects/object-args'
 import type { Write } from './write'
 

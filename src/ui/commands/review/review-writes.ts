@@ -1,9 +1,9 @@
 // The one way in which the page changes a real cluster: it shows the command, dry-runs it, and runs
 // it only after the user has confirmed it.
-import type { Secret } from '../../../api/generated/core-v1'
-import type { ObjectOutcome } from '../../../client/connection'
-import type { Attachment } from '../../../lab/host/attachment'
-import { textOf } from '../../../std/bytes'
+import type { Secret } from '#engine/api/generated/core-v1'
+import type { ObjectOutcome } from '#engine/client/connection'
+import type { Attachment } from '#engine/lab/host/attachment'
+import { textOf } from '#engine/std/bytes'
 import type { Session } from '../../session/owners/session'
 import { connectProgram, type ProgramCallbacks, type ProgramExit } from '../program'
 import { interpretDryRun } from './dry-run'

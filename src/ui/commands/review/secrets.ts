@@ -1,7 +1,7 @@
 // Protects the values of a real cluster's Secrets, which the page receives as `redactedValue`.
-import type { Secret } from '../../../api/generated/core-v1'
-import type { KubeObject } from '../../../api/object'
-import { redactedValue } from '../../../lab/host/attachment'
+import type { Secret } from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
+import { redactedValue } from '#engine/lab/host/attachment'
 import { formatList } from '../../base/words'
 
 /** The diff's stand-in for a value that the user wrote. */

@@ -1,8 +1,8 @@
 // Turns a write into the kubectl commands that the page runs, and into the text that the user copies.
-import { findResource } from '../../../api/machinery/discovery'
-import type { KubeObject } from '../../../api/object'
-import type { Attachment } from '../../../lab/host/attachment'
-import { formatCommandLine } from '../../../std/command-line'
+import { findResource } from '#engine/api/machinery/discovery'
+import type { KubeObject } from '#engine/api/object'
+import type { Attachment } from '#engine/lab/host/attachment'
+import { formatCommandLine } from '#engine/std/command-line'
 import { customKindFor, pluralOf } from '../../session/objects/object-path'
 import type { ManifestObject, Write } from './write'
 

@@ -1,5 +1,5 @@
-import type { KubeObject } from '../../../api/object'
-import type { ManifestDocument } from '../../../manifest/parse/parse-manifest'
+import type { KubeObject } from '#engine/api/object'
+import type { ManifestDocument } from '#manifest/parse/parse-manifest'
 
 /** One object of a manifest, with the lines of its YAML document. */
 export type ManifestObject = Pick<ManifestDocument, 'value' | 'lines'>

@@ -1,9 +1,9 @@
 // Outlines what `kubectl get` and `describe` have printed, until the next command.
 
-import { keyOf, resourcePath } from '../../../api/object'
-import { NAMESPACES } from '../../../api/resources'
-import type { Listing } from '../../../client/connection'
-import { isSystemNamespace } from '../../../lab/spec/system-namespaces'
+import { keyOf, resourcePath } from '#engine/api/object'
+import { NAMESPACES } from '#engine/api/resources'
+import type { Listing } from '#engine/client/connection'
+import { isSystemNamespace } from '#engine/lab/spec/system-namespaces'
 import { formatList } from '../../base/words'
 import { componentSubject } from '../../kinds/machine/component-catalog'
 import { componentOf } from '../../kinds/machine/components'

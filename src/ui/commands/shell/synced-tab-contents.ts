@@ -1,5 +1,5 @@
 // What the editor and the terminal share, so that neither overwrites the other's change (SW11).
-import type { CommandResult } from '../../../lab/commands/commands'
+import type { CommandResult } from '#engine/lab/commands/commands'
 import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'
 

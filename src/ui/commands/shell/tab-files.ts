@@ -1,4 +1,4 @@
-import type { FilesInspection } from '../../../lab/inspections/inspection'
+import type { FilesInspection } from '#engine/lab/inspections/inspection'
 import type { Session } from '../../session/owners/session'
 import { afterPull, syncedTabContents, writeTabFiles } from './synced-tab-contents'
 

@@ -1,5 +1,5 @@
 import { Cable, CircleAlert, CircleDashed, Unlink } from 'lucide-react'
-import { controllerOf, type KubeObject } from '../../../api/object'
+import { controllerOf, type KubeObject } from '#engine/api/object'
 import { isEmbedded } from '../../base/modes/embedded'
 import { standInsOf } from '../../kinds/graph/calls'
 import { idOf } from '../../kinds/graph/node-id'

@@ -1,5 +1,5 @@
-import type { Container, Pod } from '../../../api/generated/core-v1'
-import type { LabCommand } from '../../../lab/commands/commands'
+import type { Container, Pod } from '#engine/api/generated/core-v1'
+import type { LabCommand } from '#engine/lab/commands/commands'
 import { type Session, timeOf } from '../../session/owners/session'
 import { setDialog } from '../dialog-state'
 import { runLab } from '../lab'

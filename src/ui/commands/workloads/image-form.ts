@@ -1,6 +1,6 @@
 // Validates the Describe image form. It loads with the dialog.
-import { parseCommand } from '../../../lab/commands/parse-command'
-import { imageName } from '../../../lab/commands/user-image'
+import { parseCommand } from '#engine/lab/commands/parse-command'
+import { imageName } from '#engine/lab/commands/user-image'
 import type { DescribeImageCommand, ImageForm } from './describe-image'
 
 function commandOf(form: ImageForm): unknown {

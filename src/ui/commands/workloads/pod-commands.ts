@@ -1,4 +1,4 @@
-import { controllerOf, splitKey } from '../../../api/object'
+import { controllerOf, splitKey } from '#engine/api/object'
 import { type Session, timeOf } from '../../session/owners/session'
 import { runLab } from '../lab'
 import { sendApiRequest } from '../requests'

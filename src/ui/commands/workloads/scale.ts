@@ -1,5 +1,5 @@
 // Changes a workload's replicas, or a bound of its autoscaler.
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { capitalize } from '../../base/words'
 import {
   askedCountsStore,

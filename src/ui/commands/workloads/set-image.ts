@@ -1,4 +1,4 @@
-import type { Deployment } from '../../../api/generated/apps-v1'
+import type { Deployment } from '#engine/api/generated/apps-v1'
 import type { Session } from '../../session/owners/session'
 import { kubectl } from '../kubectl'
 import { changeTemplate } from './rollout'

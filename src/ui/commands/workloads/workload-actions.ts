@@ -11,8 +11,8 @@ import {
   Scaling,
   Undo2,
 } from 'lucide-react'
-import type { Deployment } from '../../../api/generated/apps-v1'
-import type { CronJob } from '../../../api/generated/batch-v1'
+import type { Deployment } from '#engine/api/generated/apps-v1'
+import type { CronJob } from '#engine/api/generated/batch-v1'
 import { isRollingOut } from '../../kinds/workloads/deployment'
 import type { Session } from '../../session/owners/session'
 import type { ObjectAction } from '../action'

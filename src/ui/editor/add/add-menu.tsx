@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { offersFor } from '../../../manifest/additions/offers'
+import { offersFor } from '#manifest/additions/offers'
 import { ActionPopover, type MenuAction } from '../../commands/action-popover'
 import { idOf } from '../../kinds/graph/node-id'
 import { useSession } from '../../session/owners/contexts'

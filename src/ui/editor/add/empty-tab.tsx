@@ -1,5 +1,5 @@
-import { offersFor } from '../../../manifest/additions/offers'
-import { groupBy } from '../../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
+import { offersFor } from '#manifest/additions/offers'
 import { useSession } from '../../session/owners/contexts'
 import { useHasRemedies } from '../../session/work/has-remedies'
 import { activeTab, tabsStore } from '../tabs/tabs'

@@ -1,7 +1,7 @@
 // Completes a kind's name, typed on a line of its own after a document, to its additions or its skeleton.
-import type { Offer, Skeleton } from '../../../manifest/additions/addition'
-import { offersFor } from '../../../manifest/additions/offers'
-import { skeletons } from '../../../manifest/additions/skeletons'
+import type { Offer, Skeleton } from '#manifest/additions/addition'
+import { offersFor } from '#manifest/additions/offers'
+import { skeletons } from '#manifest/additions/skeletons'
 import type { Session } from '../../session/owners/session'
 import { isAddOffered } from '../../session/work/add-menu'
 import { enqueue, queueOf } from '../edits/replace-text'

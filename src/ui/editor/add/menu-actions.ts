@@ -1,9 +1,9 @@
 // Arranges the offers of a file and its objects as the menu Add.
 
-import { referencesOf } from '../../../explain/references/references'
-import type { Offer } from '../../../manifest/additions/addition'
-import { hasOffers, offersFor } from '../../../manifest/additions/offers'
-import { groupBy } from '../../../std/group-by'
+import { referencesOf } from '#engine/explain/references/references'
+import { groupBy } from '#engine/std/group-by'
+import type { Offer } from '#manifest/additions/addition'
+import { hasOffers, offersFor } from '#manifest/additions/offers'
 import type { MenuAction } from '../../commands/action-popover'
 import type { ReadFile } from './read-file'
 

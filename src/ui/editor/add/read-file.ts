@@ -1,10 +1,10 @@
 // Turns the editor's files and the cluster into what the additions read.
 
-import type { KubeObject } from '../../../api/object'
-import { stepFiles } from '../../../lessons/format/moves'
-import type { App } from '../../../manifest/additions/addition'
-import { LIVE_KINDS } from '../../../manifest/additions/offers'
-import type { ManifestError } from '../../../manifest/parse/parse-manifest'
+import type { KubeObject } from '#engine/api/object'
+import type { App } from '#manifest/additions/addition'
+import { LIVE_KINDS } from '#manifest/additions/offers'
+import type { ManifestError } from '#manifest/parse/parse-manifest'
+import { stepFiles } from '#teaching/lessons/format/moves'
 import { idOf } from '../../kinds/graph/node-id'
 import { graphOf } from '../../kinds/graph/source'
 import { reflectOtherKinds } from '../../session/objects/other-kinds'

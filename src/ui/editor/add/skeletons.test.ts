@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { skeletons } from '../../../manifest/additions/skeletons'
+import { skeletons } from '#manifest/additions/skeletons'
 import { Learner } from '../../../testing/gallery/learner'
 
 it('every skeleton applies without errors with its default values', async () => {

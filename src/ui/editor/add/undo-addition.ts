@@ -1,5 +1,5 @@
 // Takes an addition out of its tab, without losing what the user has written since (SW12).
-import { type TextChange, undoEdit } from '../../../std/merge-edits'
+import { type TextChange, undoEdit } from '#engine/std/merge-edits'
 import type { Session } from '../../session/owners/session'
 import { notify } from '../../session/view/ui-state'
 import { enqueue, replaceText } from '../edits/replace-text'

@@ -1,8 +1,8 @@
 // Writes an addition into its tab, as one step of the editor's undo and of the page's.
 
-import type { KubeObject } from '../../../api/object'
-import type { App, Offer, Plan } from '../../../manifest/additions/addition'
-import { groupBy } from '../../../std/group-by'
+import type { KubeObject } from '#engine/api/object'
+import { groupBy } from '#engine/std/group-by'
+import type { App, Offer, Plan } from '#manifest/additions/addition'
 import { setDialog } from '../../commands/dialog-state'
 import { notifyDone } from '../../commands/undo-history'
 import { idOf } from '../../kinds/graph/node-id'

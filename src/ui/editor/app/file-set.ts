@@ -1,8 +1,8 @@
 // Presents dropped files, folders and the contents of archives as one set of files.
 
-import { type ArchiveFile, archiveName, scanArchive } from '../../../transfer/app/archive'
-import { checkArchiveSize, checkEntries } from '../../../transfer/app/limits'
-import { commonDirectory, isClutter } from '../../../transfer/app/paths'
+import { type ArchiveFile, archiveName, scanArchive } from '#engine/import-export/app/archive'
+import { checkArchiveSize, checkEntries } from '#engine/import-export/app/limits'
+import { commonDirectory, isClutter } from '#engine/import-export/app/paths'
 import type { NamedFile } from '../../session/owners/features'
 import type { Progress } from './opening'
 

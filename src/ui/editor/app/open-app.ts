@@ -1,19 +1,23 @@
 // Finds the app in a set of files, and copies it to the user's simulated computer.
 
-import { textOf } from '../../../std/bytes'
-import { isLfsPointer } from '../../../std/git-lfs'
-import { type Candidate, findCandidates, pathsToClassify } from '../../../transfer/app/candidates'
-import { classifyFile, type FileClass, lfsReason } from '../../../transfer/app/classify'
-import { type HomeDirectory, homeDirectoryOf } from '../../../transfer/app/home-directory'
+import {
+  type Candidate,
+  findCandidates,
+  pathsToClassify,
+} from '#engine/import-export/app/candidates'
+import { classifyFile, type FileClass, lfsReason } from '#engine/import-export/app/classify'
+import { type HomeDirectory, homeDirectoryOf } from '#engine/import-export/app/home-directory'
 import {
   checkChosen,
   describeMissingApp,
   type LeftOutFile,
   leftOutFiles,
-} from '../../../transfer/app/left-out'
-import { OpenError } from '../../../transfer/app/limits'
-import { commonDirectory, isYamlOrJson } from '../../../transfer/app/paths'
-import { hasInstructions, isMarkdown, mayHaveScenarios } from '../../../workshops/format/files'
+} from '#engine/import-export/app/left-out'
+import { OpenError } from '#engine/import-export/app/limits'
+import { commonDirectory, isYamlOrJson } from '#engine/import-export/app/paths'
+import { textOf } from '#engine/std/bytes'
+import { isLfsPointer } from '#engine/std/git-lfs'
+import { hasInstructions, isMarkdown, mayHaveScenarios } from '#teaching/workshops/format/files'
 import { formatCount } from '../../base/words'
 import { supports } from '../../session/capabilities'
 import type { NamedFile, WorkshopSource } from '../../session/owners/features'

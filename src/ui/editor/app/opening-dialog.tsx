@@ -1,5 +1,5 @@
 import { BookOpen, Files, Layers, ShipWheel } from 'lucide-react'
-import { baseName } from '../../../transfer/app/paths'
+import { baseName } from '#engine/import-export/app/paths'
 import { Button } from '../../base/controls/button'
 import { DialogFrame } from '../../base/controls/dialog-frame'
 import { formatCount } from '../../base/words'

@@ -1,5 +1,5 @@
 // The state of the dialog that shows the progress of opening files, and asks for a candidate.
-import type { Candidate } from '../../../transfer/app/candidates'
+import type { Candidate } from '#engine/import-export/app/candidates'
 import { pageStore } from '../../session/owners/stores'
 
 export interface Choice {

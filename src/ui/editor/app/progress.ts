@@ -1,4 +1,4 @@
-import { OpenError } from '../../../transfer/app/limits'
+import { OpenError } from '#engine/import-export/app/limits'
 import type { Page } from '../../session/owners/page'
 import { notify } from '../../session/view/ui-state'
 import { type Opening, openingStore, type Progress } from './opening'

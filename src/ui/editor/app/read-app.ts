@@ -1,7 +1,7 @@
 // Parses the files of an app for the editor's actions, which report errors by file and line.
-import type { AppManifests } from '../../../lab/inspections/charts'
-import { NOT_AN_OBJECT } from '../../../manifest/parse/syntax-error'
-import { joinPath } from '../../../std/go-path'
+import type { AppManifests } from '#engine/lab/inspections/charts'
+import { joinPath } from '#engine/std/go-path'
+import { NOT_AN_OBJECT } from '#manifest/parse/syntax-error'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import type { Session } from '../../session/owners/session'
 import { saveChartTabs } from '../chart/charts'

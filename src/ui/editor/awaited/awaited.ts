@@ -1,6 +1,6 @@
 // Lets the page's editor act as `$EDITOR` for terminal commands such as `vi` and `kubectl edit`.
 
-import { digestOf } from '../../../lab/inspections/charts'
+import { digestOf } from '#engine/lab/inspections/charts'
 import type { AwaitedText } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
 import { pageStore } from '../../session/owners/stores'

@@ -1,6 +1,6 @@
 import { ChevronRight, CircleX, Download, Play } from 'lucide-react'
 import { type RefObject, Suspense, useEffect, useState } from 'react'
-import type { ChartPreview } from '../../../lab/inspections/charts'
+import type { ChartPreview } from '#engine/lab/inspections/charts'
 import { Button } from '../../base/controls/button'
 import { Tip } from '../../base/controls/tip'
 import { lazyComponent } from '../../base/loading/lazy-component'

@@ -1,6 +1,6 @@
 // @vitest-environment jsdom
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { type ChartFilesRequest, digestOf } from '../../../lab/inspections/charts'
+import { type ChartFilesRequest, digestOf } from '#engine/lab/inspections/charts'
 import { lab } from '../../kinds/machine/lab-fixture'
 import { sessionFixture } from '../../session/owners/session-fixture'
 import { findTab, hasUserContent, tabsStore } from '../tabs/tabs'

@@ -1,6 +1,6 @@
 // Keeps the tabs of charts and apps in sync with the user's computer. A tab's `origin` is the digest
 // of its file: an unedited tab follows the file, and an edited one is saved before the next command.
-import { digestOf, type HomeChart } from '../../../lab/inspections/charts'
+import { digestOf, type HomeChart } from '#engine/lab/inspections/charts'
 import { syncedTabContents } from '../../commands/shell/synced-tab-contents'
 import type { Session } from '../../session/owners/session'
 import { notify } from '../../session/view/ui-state'

@@ -1,7 +1,7 @@
 // The part of the chart editor that is always loaded: it detects charts and apps, and saves their tabs.
 
-import { digestOf, type HomeChart } from '../../../lab/inspections/charts'
-import type { LeftOutFile } from '../../../transfer/app/left-out'
+import type { LeftOutFile } from '#engine/import-export/app/left-out'
+import { digestOf, type HomeChart } from '#engine/lab/inspections/charts'
 import { afterPull, writeTabFiles } from '../../commands/shell/synced-tab-contents'
 import { isUp } from '../../session/engine/lab-store'
 import type { Page } from '../../session/owners/page'

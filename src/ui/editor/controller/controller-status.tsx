@@ -1,12 +1,12 @@
 import { CircleCheck, CircleDashed, CircleX } from 'lucide-react'
-import type { Deployment } from '../../../api/generated/apps-v1'
-import type { Pod } from '../../../api/generated/core-v1'
-import { keyOf } from '../../../api/object'
+import type { Deployment } from '#engine/api/generated/apps-v1'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { keyOf } from '#engine/api/object'
 import {
   type ScriptReport,
   type ScriptsInspection,
   scriptDigest,
-} from '../../../lab/inspections/scripts'
+} from '#engine/lab/inspections/scripts'
 import { formatCount } from '../../base/words'
 import { isAccessDenied } from '../../commands/access/forbidden-help'
 import { closeUpActions } from '../../commands/close-up-actions'

@@ -3,8 +3,8 @@ import {
   type Discovery,
   discoveryMediaType,
   resourcesOf,
-} from '../../../client/discovery'
-import type { ApiRequest, ApiResponse } from '../../../client/request'
+} from '#engine/client/discovery'
+import type { ApiRequest, ApiResponse } from '#engine/client/request'
 import { describeApiError, isSuccess } from '../../commands/requests'
 
 interface Sender {

@@ -1,5 +1,5 @@
 import { type Document, isSeq, type Node, visit } from 'yaml'
-import type { ClusterRole, PolicyRule } from '../../../api/generated/rbac-v1'
+import type { ClusterRole, PolicyRule } from '#engine/api/generated/rbac-v1'
 import type { Permission } from './permissions'
 
 const rulesOf = (role: Document): readonly PolicyRule[] => (role.toJS() as ClusterRole).rules ?? []

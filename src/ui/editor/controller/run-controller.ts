@@ -1,10 +1,10 @@
 // Run as controller: writes a script's manifest into a tab, and applies it.
 
-import type { Deployment } from '../../../api/generated/apps-v1'
-import type { ClusterRole } from '../../../api/generated/rbac-v1'
-import { type ResourceRef, resourcePath } from '../../../api/object'
-import { CLUSTERROLES, DEPLOYMENTS } from '../../../api/resources'
-import { type ApiResource, findResource } from '../../../client/discovery'
+import type { Deployment } from '#engine/api/generated/apps-v1'
+import type { ClusterRole } from '#engine/api/generated/rbac-v1'
+import { type ResourceRef, resourcePath } from '#engine/api/object'
+import { CLUSTERROLES, DEPLOYMENTS } from '#engine/api/resources'
+import { type ApiResource, findResource } from '#engine/client/discovery'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { isSuccess } from '../../commands/requests'
 import type { Page } from '../../session/owners/page'

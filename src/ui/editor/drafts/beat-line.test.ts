@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { BeatSource } from '../../../lab/explanations/auto'
+import type { BeatSource } from '#engine/lab/explanations/auto'
 import type { Draft } from '../../session/work/editor-link'
 import { beatLine } from './beat-line'
 

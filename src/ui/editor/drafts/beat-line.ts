@@ -1,6 +1,6 @@
 // Finds the line of the manifest from which a beat's decision follows.
-import { controllerOf, type KubeObject } from '../../../api/object'
-import type { BeatSource } from '../../../lab/explanations/auto'
+import { controllerOf, type KubeObject } from '#engine/api/object'
+import type { BeatSource } from '#engine/lab/explanations/auto'
 import { imageFields } from '../../kinds/graph/unpulled'
 import type { ClusterStore } from '../../session/objects/cluster-store'
 import type { Draft } from '../../session/work/editor-link'

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useMemo, useState } from 'react'
-import { findLine } from '../../../lab/lessons/shown-line'
-import { jsonEqual } from '../../../std/json-equal'
+import { findLine } from '#engine/lab/lessons/shown-line'
+import { jsonEqual } from '#engine/std/json-equal'
 import { CorrectionButton } from '../../commands/correction-button'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { idOf } from '../../kinds/graph/node-id'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { parseManifest } from '../../../manifest/parse/parse-manifest'
-import type { FieldRef } from '../../../manifest/protocol'
+import { parseManifest } from '#manifest/parse/parse-manifest'
+import type { FieldRef } from '#manifest/protocol'
 import shop from '../../../testing/fixtures/shop.yaml?raw'
 import { appGraph } from '../../kinds/graph/app-graph'
 import type { Draft } from '../../session/work/editor-link'

@@ -1,18 +1,18 @@
 // Turns the editor's text, which may be half typed, into objects that the graph can read safely.
 
-import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
-import type { KubeObject } from '../../../api/object'
-import { typeOf } from '../../../explain/references/object-type'
-import { callsAnnotation } from '../../../lab/calls/annotation'
-import { behaviorAnnotation } from '../../../lab/calls/behavior'
+import type { CustomResourceDefinition } from '#engine/api/generated/apiextensions-v1'
+import type { KubeObject } from '#engine/api/object'
+import { typeOf } from '#engine/explain/references/object-type'
+import { callsAnnotation } from '#engine/lab/calls/annotation'
+import { behaviorAnnotation } from '#engine/lab/calls/behavior'
+import { type Fields, fieldOf, isPlainObject } from '#engine/std/plain-object'
 import {
   definitionOf,
   loadSchema,
   resolveNode,
   type SchemaData,
   type SchemaNode,
-} from '../../../manifest/parse/kubernetes-schema'
-import { type Fields, fieldOf, isPlainObject } from '../../../std/plain-object'
+} from '#manifest/parse/kubernetes-schema'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { idOf } from '../../kinds/graph/node-id'
 import { customKindFor } from '../../session/objects/object-path'

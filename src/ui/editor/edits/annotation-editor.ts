@@ -1,8 +1,8 @@
 // Writes a workload's calls and behavior into its manifest, and finds the lines that calls came from.
-import type { KubeObject } from '../../../api/object'
-import { callsAnnotation } from '../../../lab/calls/annotation'
-import { behaviorAnnotation } from '../../../lab/calls/behavior'
-import type { TextRange } from '../../../manifest/parse/parse-manifest'
+import type { KubeObject } from '#engine/api/object'
+import { callsAnnotation } from '#engine/lab/calls/annotation'
+import { behaviorAnnotation } from '#engine/lab/calls/behavior'
+import type { TextRange } from '#manifest/parse/parse-manifest'
 import { isFocusedByPointer } from '../../base/input/modality'
 import { setDialog } from '../../commands/dialog-state'
 import { notifyDone } from '../../commands/undo-history'

@@ -1,6 +1,6 @@
 // Writes changes of several objects into their manifests.
-import type { KubeObject } from '../../../api/object'
-import type { WriteResult } from '../../../manifest/protocol'
+import type { KubeObject } from '#engine/api/object'
+import type { WriteResult } from '#manifest/protocol'
 import { idOf } from '../../kinds/graph/node-id'
 import type { ManifestEdit, ManualEdit, ObjectEdit } from '../../session/owners/features'
 import type { Session } from '../../session/owners/session'

@@ -1,6 +1,6 @@
-import { demoManifest } from '../../../lessons/demo/manifest'
-import type { ExampleFile } from '../../../lessons/examples/example'
-import summary from '../../../lessons/examples/topics/first-steps/01-web.md?example'
+import { demoManifest } from '#teaching/lessons/demo/manifest'
+import type { ExampleFile } from '#teaching/lessons/examples/example'
+import summary from '../../../teaching/lessons/examples/topics/first-steps/01-web.md?example'
 
 /** The example that the editor shows if it has no tabs and there is no demo. */
 export const firstExample: ExampleFile = summary

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { examples } from '../../../lessons/examples/catalog'
-import { formatManifest } from '../../../manifest/write/format-manifest'
+import { formatManifest } from '#manifest/write/format-manifest'
+import { examples } from '#teaching/lessons/examples/catalog'
 
 it.each(examples)('$id has a title and a hint above its manifest', ({ title, watch, yaml }) => {
   expect(title).toMatch(/^[^#]*[^#.]$/)

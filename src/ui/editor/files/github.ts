@@ -1,6 +1,6 @@
-import type { Repository } from '../../../hosts/engine/download/github'
-import { routeDownload } from '../../../hosts/engine/download/route'
-import { parseGitHubUrl } from '../../../std/github-url'
+import { parseGitHubUrl } from '#engine/std/github-url'
+import type { Repository } from '#hosts/worker/download/github'
+import { routeDownload } from '#hosts/worker/download/route'
 import { announcedMirrors } from '../../session/downloads/browser-fetch'
 
 /** Undefined unless the text is the URL of a repository, a folder, or an archive without a mirror. */

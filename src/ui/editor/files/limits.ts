@@ -1,4 +1,4 @@
-import { isDockerfile } from '../../../lab/commands/dockerfile'
+import { isDockerfile } from '#engine/lab/commands/dockerfile'
 import { isScriptName } from '../controller/names'
 
 /** The file extensions that count as manifests when the user drops or opens files. */

@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { strToU8, zipSync } from 'fflate'
 import { beforeEach, expect, it, vi } from 'vitest'
-import type { LabCommand } from '../../../lab/commands/commands'
+import type { LabCommand } from '../../../engine/lab/commands/commands'
 import { lab } from '../../kinds/machine/lab-fixture'
 import { sessionFixture } from '../../session/owners/session-fixture'
 import { noticeStore } from '../../session/view/ui-state'

@@ -1,5 +1,5 @@
-import { composeAdvice, isComposeText } from '../../../transfer/app/compose'
-import { baseName } from '../../../transfer/app/paths'
+import { composeAdvice, isComposeText } from '#engine/import-export/app/compose'
+import { baseName } from '#engine/import-export/app/paths'
 import { readHead, readTextFile } from '../../base/sharing/text-file'
 import type { NamedFile } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'

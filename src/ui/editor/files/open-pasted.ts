@@ -1,7 +1,7 @@
 // Opens pasted manifests in tabs, and the app of a pasted repository's URL.
 
-import { repairPasted } from '../../../manifest/parse/pasted'
-import { composeAdvice, isComposeText } from '../../../transfer/app/compose'
+import { composeAdvice, isComposeText } from '#engine/import-export/app/compose'
+import { repairPasted } from '#manifest/parse/pasted'
 import { notifyDone } from '../../commands/undo-history'
 import type { Page } from '../../session/owners/page'
 import { showManifest } from '../../session/view/panel-order'

@@ -1,5 +1,10 @@
 // Opens the app in a GitHub repository, and offers its zip if a download fails.
 
+import { classifyFile } from '#engine/import-export/app/classify'
+import { checkEntries, checkReadSizes } from '#engine/import-export/app/limits'
+import { baseName, isBelow, isKustomization } from '#engine/import-export/app/paths'
+import { unlikelyManifests } from '#engine/import-export/app/unlikely-manifests'
+import { toByteArray } from '#engine/std/bytes'
 import {
   downloadsMax,
   GitHubError,
@@ -9,12 +14,7 @@ import {
   RepositoryFiles,
   type RepositoryListing,
   zipUrl,
-} from '../../../hosts/engine/download/github'
-import { toByteArray } from '../../../std/bytes'
-import { classifyFile } from '../../../transfer/app/classify'
-import { checkEntries, checkReadSizes } from '../../../transfer/app/limits'
-import { baseName, isBelow, isKustomization } from '../../../transfer/app/paths'
-import { unlikelyManifests } from '../../../transfer/app/unlikely-manifests'
+} from '#hosts/worker/download/github'
 import { anySignal } from '../../base/any-signal'
 import { gitHubGet, repositoryRoutes } from '../../session/downloads/github-fetch'
 import { obtainConsent, type PageDownload } from '../../session/downloads/page-download'

@@ -1,10 +1,10 @@
 // Opens files by URL. Whatever they hold is only shown: a lesson or a run doesn't start.
 
-import { decodeText } from '../../../std/decode-text'
-import { OpenError } from '../../../transfer/app/limits'
-import { baseName, commonDirectory } from '../../../transfer/app/paths'
-import { isMarkdown } from '../../../workshops/format/files'
-import { percentDecoded } from '../../../workshops/format/links'
+import { OpenError } from '#engine/import-export/app/limits'
+import { baseName, commonDirectory } from '#engine/import-export/app/paths'
+import { decodeText } from '#engine/std/decode-text'
+import { isMarkdown } from '#teaching/workshops/format/files'
+import { percentDecoded } from '#teaching/workshops/format/links'
 import type { Session } from '../../session/owners/session'
 import { openApp } from '../app/open-app'
 import type { Progress } from '../app/opening'

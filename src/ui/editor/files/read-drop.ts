@@ -1,4 +1,4 @@
-import { checkEntries } from '../../../transfer/app/limits'
+import { checkEntries } from '#engine/import-export/app/limits'
 import type { NamedFile } from '../../session/owners/features'
 import type { Progress } from '../app/opening'
 

@@ -1,5 +1,5 @@
 import type * as monaco from 'monaco-editor/editor'
-import { editDistance } from '../../../std/closest-word'
+import { editDistance } from '#engine/std/closest-word'
 
 type CodeActionProvider = monaco.languages.CodeActionProvider
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { loadSchema } from '../../../manifest/parse/kubernetes-schema'
+import { loadSchema } from '#manifest/parse/kubernetes-schema'
 import { customSchemas } from './custom-schemas'
 import { kubernetesJsonSchema, manifestKinds } from './json-schema'
 

@@ -1,6 +1,6 @@
 // Converts the schemas of CustomResourceDefinitions to the editor's JSON Schema. A CRD can come from
 // the tab that is being edited, so nothing about its shape is assumed.
-import { type Fields, isPlainObject } from '../../../std/plain-object'
+import { type Fields, isPlainObject } from '#engine/std/plain-object'
 
 /** One served version of a custom kind. */
 export interface CustomSchema {

@@ -1,8 +1,8 @@
 // monaco-yaml has its own parser, which follows the YAML specification where kubectl doesn't.
 import type * as monaco from 'monaco-editor/editor'
-import { streamDocuments } from '../../../api/machinery/documents'
-import { isAccepted } from '../../../manifest/parse/syntax-error'
-import { resolvePlainScalar } from '../../../std/yaml-scalars'
+import { streamDocuments } from '#engine/api/machinery/documents'
+import { resolvePlainScalar } from '#engine/std/yaml-scalars'
+import { isAccepted } from '#manifest/parse/syntax-error'
 
 type Marker = monaco.editor.IMarkerData
 type Model = Pick<monaco.editor.ITextModel, 'getValue' | 'getOffsetAt' | 'getValueInRange'>

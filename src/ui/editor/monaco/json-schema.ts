@@ -1,5 +1,5 @@
-import type { Descriptions } from '../../../api/schema/descriptions'
-import type { SchemaData, SchemaNode } from '../../../manifest/parse/kubernetes-schema'
+import type { Descriptions } from '#engine/api/schema/descriptions'
+import type { SchemaData, SchemaNode } from '#manifest/parse/kubernetes-schema'
 import type { CustomSchema } from './custom-schemas'
 
 type JsonSchema = { [keyword: string]: unknown }

@@ -1,4 +1,4 @@
-import type { TextRange } from '../../../manifest/parse/parse-manifest'
+import type { TextRange } from '#manifest/parse/parse-manifest'
 import type { LineMarks, LineSpan, TextMark } from '../text/text-editor'
 import { monaco } from './monaco'
 

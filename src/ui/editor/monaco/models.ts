@@ -1,4 +1,4 @@
-import { changesBetween } from '../../../std/diff'
+import { changesBetween } from '#engine/std/diff'
 import type { Page } from '../../session/owners/page'
 import { perHome } from '../../session/owners/stores'
 import type { Tab } from '../tabs/tab-storage'

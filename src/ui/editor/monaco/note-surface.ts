@@ -172,8 +172,7 @@ function layOutNotes(
     item.style.transform = `translateY(${Math.min(height, Math.max(-font.lineHeight, top))}px)`
     item.toggleAttribute('data-out-of-view', !isInView)
     let shown = line
-    while (isInView && shown > 1 && topOf(shown - 1) === top)
-      shown -= 1
+    while (isInView && shown > 1 && topOf(shown - 1) === top) shown -= 1
     if (rank(item) < 0) {
       const isFolded = shown === line && line !== cursorLine && topOf(line + 1) === top
       if (item.toggleAttribute('data-folded', isFolded))

@@ -1,4 +1,4 @@
-import type { PasteContext } from '../../../manifest/parse/pasted'
+import type { PasteContext } from '#manifest/parse/pasted'
 import { monaco } from './monaco'
 
 type Editor = monaco.editor.IStandaloneCodeEditor

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { LAST_APPLIED } from '../../kinds/objects/last-applied'
 import { driftOf, liveValueText } from './drift'
 

@@ -1,7 +1,7 @@
-import { canonicalQuantity } from '../../../api/machinery/quantity'
-import type { KubeObject } from '../../../api/object'
-import type { FieldPath } from '../../../lab/diagnosis/diagnosis'
-import { fieldOf, isPlainObject } from '../../../std/plain-object'
+import { canonicalQuantity } from '#engine/api/machinery/quantity'
+import type { KubeObject } from '#engine/api/object'
+import type { FieldPath } from '#engine/lab/diagnosis/diagnosis'
+import { fieldOf, isPlainObject } from '#engine/std/plain-object'
 import { lastApplied } from '../../kinds/objects/last-applied'
 
 type Scalar = string | number | boolean

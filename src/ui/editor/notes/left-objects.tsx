@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
-import type { KubeObject } from '../../../api/object'
-import { templateOf } from '../../../explain/references/pod-template'
+import type { KubeObject } from '#engine/api/object'
+import { templateOf } from '#engine/explain/references/pod-template'
 import { Button } from '../../base/controls/button'
 import { CloseButton } from '../../base/controls/close-button'
 import { idOf } from '../../kinds/graph/node-id'

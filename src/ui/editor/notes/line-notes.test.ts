@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Entry } from '../../../lab/diagnosis/diagnosis'
-import { parseManifest } from '../../../manifest/parse/parse-manifest'
+import type { Entry } from '#engine/lab/diagnosis/diagnosis'
+import { parseManifest } from '#manifest/parse/parse-manifest'
 import { readDrafts } from '../drafts/read-drafts'
 import { lineNotes } from './line-notes'
 import { withDefaults } from './local-apply'

@@ -1,17 +1,17 @@
 // Decides what the editor notes beside each line: what is, why it isn't, and what Apply will do.
-import { type KubeObject, splitKey } from '../../../api/object'
-import { isAlarm } from '../../../lab/diagnosis/alarms'
+import { type KubeObject, splitKey } from '#engine/api/object'
+import { isAlarm } from '#engine/lab/diagnosis/alarms'
 import {
   type Diagnosis,
   type Entry,
   type FieldPath,
   objectId,
   type State,
-} from '../../../lab/diagnosis/diagnosis'
-import { longText, markedRemarksOf, problemsOf, shortText } from '../../../lab/diagnosis/text'
-import type { ApplyEffect } from '../../../lab/explanations/apply-effect'
-import { groupBy } from '../../../std/group-by'
-import { fieldOf } from '../../../std/plain-object'
+} from '#engine/lab/diagnosis/diagnosis'
+import { longText, markedRemarksOf, problemsOf, shortText } from '#engine/lab/diagnosis/text'
+import type { ApplyEffect } from '#engine/lab/explanations/apply-effect'
+import { groupBy } from '#engine/std/group-by'
+import { fieldOf } from '#engine/std/plain-object'
 import { formatCount } from '../../base/words'
 import { entryFor } from '../../kinds/cluster/diagnosis'
 import { type Draft, lineOf, type OddLine } from '../../session/work/editor-link'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseManifest } from '../../../manifest/parse/parse-manifest'
+import { parseManifest } from '#manifest/parse/parse-manifest'
 import { readDrafts } from '../drafts/read-drafts'
 import { isEdited, signsOf, signsToDraw } from './line-signs'
 

@@ -1,8 +1,8 @@
 // Decides which lines of a text have a sign that leads to their picture.
-import type { KubeObject } from '../../../api/object'
-import type { FieldPath } from '../../../lab/diagnosis/diagnosis'
-import { jsonEqual } from '../../../std/json-equal'
-import { fieldOf } from '../../../std/plain-object'
+import type { KubeObject } from '#engine/api/object'
+import type { FieldPath } from '#engine/lab/diagnosis/diagnosis'
+import { jsonEqual } from '#engine/std/json-equal'
+import { fieldOf } from '#engine/std/plain-object'
 import { type LinePicture, linePictures } from '../../commands/manifest/line-pictures'
 import type { Draft } from '../../session/work/editor-link'
 import type { LineSpan } from '../text/text-editor'

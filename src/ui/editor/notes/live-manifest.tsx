@@ -1,7 +1,7 @@
 // The active tab's notes, its folded objects, and the objects that were removed from its text.
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
-import { behaviorAnnotation, parseBehavior } from '../../../lab/calls/behavior'
-import type { ReviewedDocument } from '../../../manifest/protocol'
+import { behaviorAnnotation, parseBehavior } from '#engine/lab/calls/behavior'
+import type { ReviewedDocument } from '#manifest/protocol'
 import { behaviorOf } from '../../kinds/graph/behavior-edit'
 import { annotationErrors } from '../../kinds/graph/call-edit'
 import { annotationPath } from '../../kinds/graph/calls'

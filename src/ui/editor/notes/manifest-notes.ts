@@ -1,4 +1,4 @@
-import type { AnnotatedManifest } from '../../../manifest/protocol'
+import type { AnnotatedManifest } from '#manifest/protocol'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { balancerProvider } from '../../kinds/service/provider'
 import type { Session } from '../../session/owners/session'

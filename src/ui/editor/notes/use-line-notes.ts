@@ -1,10 +1,10 @@
 // Gathers what the notes of a text need from the session.
 
 import { useEffect, useMemo, useState } from 'react'
-import type { Service } from '../../../api/generated/core-v1'
-import { usesSelector } from '../../../api/machinery/service-selector'
-import { type KubeObject, keyOf } from '../../../api/object'
-import { jsonEqual } from '../../../std/json-equal'
+import type { Service } from '#engine/api/generated/core-v1'
+import { usesSelector } from '#engine/api/networking/service-selector'
+import { type KubeObject, keyOf } from '#engine/api/object'
+import { jsonEqual } from '#engine/std/json-equal'
 import { diagnosisOf } from '../../kinds/cluster/diagnosis'
 import { lazyKinds } from '../../kinds/cluster/lazy-kinds'
 import { viewsOf } from '../../kinds/cluster/views'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { AnnotatedManifest } from '../../../manifest/protocol'
+import type { AnnotatedManifest } from '#manifest/protocol'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { useAll } from '../../session/sources/hooks'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { parseManifest } from '../../../manifest/parse/parse-manifest'
-import type { FieldRef } from '../../../manifest/protocol'
+import { parseManifest } from '#manifest/parse/parse-manifest'
+import type { FieldRef } from '#manifest/protocol'
 import { readDrafts } from '../drafts/read-drafts'
 import { indexPartners } from './partners'
 

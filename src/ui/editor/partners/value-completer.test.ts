@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
-import type { KubeObject } from '../../../api/object'
-import { parseManifest } from '../../../manifest/parse/parse-manifest'
+import type { KubeObject } from '#engine/api/object'
+import { parseManifest } from '#manifest/parse/parse-manifest'
 import { valueCompleter } from './value-completer'
 
 const otherTab = `apiVersion: v1

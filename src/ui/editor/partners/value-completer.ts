@@ -1,9 +1,9 @@
 // Completes a half-typed line. A marker takes the place of the word at the cursor, so that the
 // document parses, and the marker's path says which field is being typed.
-import type { KubeObject } from '../../../api/object'
-import { templateOf } from '../../../explain/references/pod-template'
-import type { FieldPath } from '../../../lab/diagnosis/diagnosis'
-import { loadSchema } from '../../../manifest/parse/kubernetes-schema'
+import type { KubeObject } from '#engine/api/object'
+import { templateOf } from '#engine/explain/references/pod-template'
+import type { FieldPath } from '#engine/lab/diagnosis/diagnosis'
+import { loadSchema } from '#manifest/parse/kubernetes-schema'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { idOf } from '../../kinds/graph/node-id'
 import { decodeObject } from '../drafts/read-drafts'

@@ -1,11 +1,11 @@
 // The values that a field can have: those that it must agree with, quantities and images.
-import type { KubeObject } from '../../../api/object'
-import { agreementsOf, type Field, wordOf } from '../../../explain/references/agreements'
-import { typeOf } from '../../../explain/references/object-type'
-import { valueAt } from '../../../explain/references/parts'
-import { containersAt } from '../../../explain/references/pod-template'
-import knownImages from '../../../lab/calls/known-images.json'
-import type { FieldPath } from '../../../lab/diagnosis/diagnosis'
+import type { KubeObject } from '#engine/api/object'
+import { agreementsOf, type Field, wordOf } from '#engine/explain/references/agreements'
+import { typeOf } from '#engine/explain/references/object-type'
+import { valueAt } from '#engine/explain/references/parts'
+import { containersAt } from '#engine/explain/references/pod-template'
+import type { FieldPath } from '#engine/lab/diagnosis/diagnosis'
+import knownImages from '../../../engine/lab/calls/known-images.json'
 import type { Value } from './surface'
 
 /** The field that is being typed. If that is its key, the path's last step is arbitrary. */

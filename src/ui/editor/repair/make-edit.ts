@@ -1,5 +1,5 @@
-import type { LineEdit } from '../../../manifest/protocol'
-import { withLineEdit } from '../../../manifest/repair/line-edit'
+import type { LineEdit } from '#manifest/protocol'
+import { withLineEdit } from '#manifest/repair/line-edit'
 import type { Session } from '../../session/owners/session'
 import { editTab } from '../edits/correction'
 import { activeTab, tabsStore } from '../tabs/tabs'

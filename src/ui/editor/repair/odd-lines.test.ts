@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { parseManifest } from '../../../manifest/parse/parse-manifest'
-import { withLineEdit } from '../../../manifest/repair/line-edit'
+import { parseManifest } from '#manifest/parse/parse-manifest'
+import { withLineEdit } from '#manifest/repair/line-edit'
 import { web } from '../../../testing/page/manifests'
 import { readDrafts } from '../drafts/read-drafts'
 import { findOddLines } from './odd-lines'

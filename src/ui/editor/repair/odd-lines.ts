@@ -1,7 +1,7 @@
 // Finds the lines of a text that differ from several others with which they must agree.
-import type { KubeObject } from '../../../api/object'
-import type { Field } from '../../../explain/references/agreements'
-import { findOddOnesOut, type OddOneOut } from '../../../explain/references/odd-one-out'
+import type { KubeObject } from '#engine/api/object'
+import type { Field } from '#engine/explain/references/agreements'
+import { findOddOnesOut, type OddOneOut } from '#engine/explain/references/odd-one-out'
 import { idOf } from '../../kinds/graph/node-id'
 import type { Draft, OddLine } from '../../session/work/editor-link'
 

@@ -1,6 +1,6 @@
 // Offers the repair of the active tab's slip, or else a nearer value, below its text.
 import { useEffect, useState } from 'react'
-import type { LineEdit } from '../../../manifest/protocol'
+import type { LineEdit } from '#manifest/protocol'
 import { Button } from '../../base/controls/button'
 import { useSession } from '../../session/owners/contexts'
 import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'

@@ -1,6 +1,6 @@
 // Points a text's syntax errors at the slips that have caused them.
 
-import type { ManifestError } from '../../../manifest/parse/parse-manifest'
+import type { ManifestError } from '#manifest/parse/parse-manifest'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import type { Message } from '../run/message'
 import { rangeOfEdit } from '../text/text-editor'

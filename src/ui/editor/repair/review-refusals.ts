@@ -1,7 +1,7 @@
 // Points the API server's errors at the slips and odd lines that have caused them.
 
-import { isImmutableError } from '../../../manifest/parse/field-path'
-import type { LineEdit } from '../../../manifest/protocol'
+import { isImmutableError } from '#manifest/parse/field-path'
+import type { LineEdit } from '#manifest/protocol'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import { graphOf } from '../../kinds/graph/source'
 import type { Session } from '../../session/owners/session'

@@ -1,6 +1,6 @@
 // Chooses what the editor offers of a text's review.
-import type { TextRange } from '../../../manifest/parse/parse-manifest'
-import type { LineEdit, ReviewedDocument } from '../../../manifest/protocol'
+import type { TextRange } from '#manifest/parse/parse-manifest'
+import type { LineEdit, ReviewedDocument } from '#manifest/protocol'
 import type { OddLine } from '../../session/work/editor-link'
 import type { Offer } from '../text/text-editor'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { CommandResult, LabCommand } from '../../../lab/commands/commands'
+import type { CommandResult, LabCommand } from '#engine/lab/commands/commands'
 import { sessionWith } from '../../session/owners/session-fixture'
 import { START_CURSOR, type Tab } from '../tabs/tab-storage'
 import { buildImage } from './build'

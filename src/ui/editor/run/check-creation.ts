@@ -1,10 +1,10 @@
 // Asks the API server whether it would create a manifest's objects once their old versions are gone.
 
-import type { Service } from '../../../api/generated/core-v1'
-import type { Status } from '../../../api/generated/meta-v1'
-import { chargeQuotas } from '../../../api/kinds/admission/plugins/resource-quota'
-import type { KubeObject } from '../../../api/object'
-import type { ObjectOutcome } from '../../../client/connection'
+import type { Service } from '#engine/api/generated/core-v1'
+import type { Status } from '#engine/api/generated/meta-v1'
+import { chargeQuotas } from '#engine/api/kinds/admission/plugins/resource-quota'
+import type { KubeObject } from '#engine/api/object'
+import type { ObjectOutcome } from '#engine/client/connection'
 import { isSuccess } from '../../commands/requests'
 import { findListed } from '../../session/objects/listed-objects'
 import {

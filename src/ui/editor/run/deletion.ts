@@ -1,8 +1,8 @@
 // The questions before the editor deletes objects, or applies a change that deletes data.
-import type { KubeObject } from '../../../api/object'
-import { applyMergePatch } from '../../../api/patch/merge-patch'
-import type { ObjectOutcome } from '../../../client/connection'
-import { fieldOf, isPlainObject } from '../../../std/plain-object'
+import type { KubeObject } from '#engine/api/object'
+import { applyMergePatch } from '#engine/api/patch/merge-patch'
+import type { ObjectOutcome } from '#engine/client/connection'
+import { fieldOf, isPlainObject } from '#engine/std/plain-object'
 import { formatCount } from '../../base/words'
 import {
   APPLY_QUESTION,

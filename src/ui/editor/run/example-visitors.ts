@@ -1,5 +1,5 @@
-import { keyOf } from '../../../api/object'
-import type { ObjectOutcome } from '../../../client/connection'
+import { keyOf } from '#engine/api/object'
+import type { ObjectOutcome } from '#engine/client/connection'
 import { visitWhenReady } from '../../commands/awaited-visit'
 import type { Session } from '../../session/owners/session'
 import { firstExample } from '../examples/first'
@@ -27,7 +27,7 @@ export async function visitExample(
   )
   // The first example is open without the gallery, which is a download of its own.
   if (!hint || hint === firstExample.watch || services.length === 0) return
-  const { examples } = await import('../../../lessons/examples/catalog')
+  const { examples } = await import('#teaching/lessons/examples/catalog')
   const perSecond =
     examples.find(({ watch }) => watch === hint)?.visitorsPerSecond ??
     EARLIER_RATES.find(([beginning]) => hint.startsWith(beginning))?.[1]

@@ -1,14 +1,14 @@
-import { CURLY_QUOTES } from '../../../manifest/parse/curly-quotes'
-import type { FieldPath, FieldProblem } from '../../../manifest/parse/field-path'
+import { closestWord } from '#engine/std/closest-word'
+import { childAt } from '#engine/std/plain-object'
+import { CURLY_QUOTES } from '#manifest/parse/curly-quotes'
+import type { FieldPath, FieldProblem } from '#manifest/parse/field-path'
 import {
   definitionOf,
   resolveNode,
   type SchemaData,
   type SchemaNode,
   versionsOf,
-} from '../../../manifest/parse/kubernetes-schema'
-import { closestWord } from '../../../std/closest-word'
-import { childAt } from '../../../std/plain-object'
+} from '#manifest/parse/kubernetes-schema'
 
 /** Appends a suggested fix to the API server's error message, if one is known. */
 export function withHint(problem: FieldProblem, object: unknown, schema: SchemaData): FieldProblem {

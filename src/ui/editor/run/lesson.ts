@@ -1,5 +1,5 @@
 // The editor's actions on a tab that holds a lesson.
-import type { Problem } from '../../../lessons/format/lesson'
+import type { Problem } from '#teaching/lessons/format/lesson'
 import type { Page } from '../../session/owners/page'
 import type { Message } from './message'
 

@@ -1,5 +1,5 @@
-import type { FieldProblem } from '../../../manifest/parse/field-path'
-import type { TextRange } from '../../../manifest/parse/parse-manifest'
+import type { FieldProblem } from '#manifest/parse/field-path'
+import type { TextRange } from '#manifest/parse/parse-manifest'
 import type { Subject } from '../../session/subject'
 
 /** `file` is the path of an app's file. Undefined for a range in the tab that the action ran on. */

@@ -1,10 +1,6 @@
-import { listItems } from '../../../api/machinery/list-items'
-import type {
-  ManifestDocument,
-  ManifestError,
-  TextRange,
-} from '../../../manifest/parse/parse-manifest'
-import { composeAdvice, isComposeText } from '../../../transfer/app/compose'
+import { listItems } from '#engine/api/machinery/list-items'
+import { composeAdvice, isComposeText } from '#engine/import-export/app/compose'
+import type { ManifestDocument, ManifestError, TextRange } from '#manifest/parse/parse-manifest'
 import type { ManifestClient } from '../../commands/manifest/manifest-client'
 import type { LineSpan } from '../text/text-editor'
 import type { Message } from './message'

@@ -1,12 +1,8 @@
-import type { ObjectOutcome } from '../../../client/connection'
-import {
-  type FieldProblem,
-  fieldProblems,
-  isImmutableError,
-} from '../../../manifest/parse/field-path'
-import { loadSchema } from '../../../manifest/parse/kubernetes-schema'
-import { definitionIn } from '../../../manifest/parse/new-definitions'
-import type { FieldRef } from '../../../manifest/protocol'
+import type { ObjectOutcome } from '#engine/client/connection'
+import { type FieldProblem, fieldProblems, isImmutableError } from '#manifest/parse/field-path'
+import { loadSchema } from '#manifest/parse/kubernetes-schema'
+import { definitionIn } from '#manifest/parse/new-definitions'
+import type { FieldRef } from '#manifest/protocol'
 import { withHint } from './hints'
 import type { Message } from './message'
 import type { LocatedObject } from './objects'

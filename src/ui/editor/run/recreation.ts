@@ -1,8 +1,8 @@
 // Deletes an object whose immutable field has changed, so that Apply can create it again.
-import type { Pod } from '../../../api/generated/core-v1'
-import type { KubeObject } from '../../../api/object'
-import { claimNameOf } from '../../../api/storage/claims'
-import { formatList } from '../../../lab/explanations/words'
+import type { Pod } from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
+import { claimNameOf } from '#engine/api/storage/claims'
+import { formatList } from '#engine/lab/explanations/words'
 import { notifyFailure, startKubectl } from '../../commands/kubectl'
 import { confirmDataLoss } from '../../commands/objects/confirm-data-loss'
 import { dataLossOf } from '../../commands/objects/data-loss'

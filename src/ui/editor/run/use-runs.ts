@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useEffectEvent, useState } from 'react'
-import type { Note } from '../../../manifest/notes/find-notes'
+import type { Note } from '#manifest/notes/find-notes'
 import { small } from '../../base/window-width'
 import { setDialog } from '../../commands/dialog-state'
 import { ManifestClient } from '../../commands/manifest/manifest-client'

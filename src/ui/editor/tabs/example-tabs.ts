@@ -1,5 +1,5 @@
 // An example's tabs end with it, so the user's own text in them is written to the closed tabs (SW10).
-import { digestOf } from '../../../lab/inspections/charts'
+import { digestOf } from '#engine/lab/inspections/charts'
 import type { Page } from '../../session/owners/page'
 import { openWorkOf } from '../../session/runs/open-work'
 import { keepClosed } from './closed-tabs'

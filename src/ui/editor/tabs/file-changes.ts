@@ -1,5 +1,5 @@
 // Shows in the tabs what a command has done to their files (SW11).
-import { digestOf } from '../../../lab/inspections/charts'
+import { digestOf } from '#engine/lab/inspections/charts'
 import type { MergedFile } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
 import { fileTabs } from '../awaited/awaited'

@@ -1,6 +1,6 @@
 // The tabs of the files that a lesson provides.
 
-import { demoFile, demoManifest } from '../../../lessons/demo/manifest'
+import { demoFile, demoManifest } from '#teaching/lessons/demo/manifest'
 import type { Page } from '../../session/owners/page'
 import { notify } from '../../session/view/ui-state'
 import { focusEditor } from '../editor-commands'

@@ -1,5 +1,5 @@
-import { digestOf } from '../../../lab/inspections/charts'
-import { demoFile, demoManifest } from '../../../lessons/demo/manifest'
+import { digestOf } from '#engine/lab/inspections/charts'
+import { demoFile, demoManifest } from '#teaching/lessons/demo/manifest'
 import type { Page } from '../../session/owners/page'
 import { pageStore, perPage } from '../../session/owners/stores'
 import { openWorkOf } from '../../session/runs/open-work'

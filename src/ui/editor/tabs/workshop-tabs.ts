@@ -1,5 +1,5 @@
 // Decides which tabs are files of the open workshop (SW8).
-import { digestOf } from '../../../lab/inspections/charts'
+import { digestOf } from '#engine/lab/inspections/charts'
 import type { Page } from '../../session/owners/page'
 import { workshopProgressOf } from '../../session/teaching/open-workshop'
 import type { Tab } from './tab-storage'

@@ -1,4 +1,4 @@
-import { isDockerfile } from '../../../lab/commands/dockerfile'
+import { isDockerfile } from '#engine/lab/commands/dockerfile'
 import type { Page } from '../../session/owners/page'
 import { awaitedIn } from '../awaited/awaited'
 import type { Tab } from '../tabs/tab-storage'

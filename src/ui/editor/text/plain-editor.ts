@@ -1,4 +1,4 @@
-import type { TextRange } from '../../../manifest/parse/parse-manifest'
+import type { TextRange } from '#manifest/parse/parse-manifest'
 import { indentAfter } from '../monaco/on-enter'
 import type { Tab } from '../tabs/tab-storage'
 import type { TextEditor, TextEditorOptions, TextMark } from './text-editor'

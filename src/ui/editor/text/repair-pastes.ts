@@ -1,4 +1,4 @@
-import { repairPasted } from '../../../manifest/parse/pasted'
+import { repairPasted } from '#manifest/parse/pasted'
 import type { Page } from '../../session/owners/page'
 import { notify } from '../../session/view/ui-state'
 import { activeTab, tabsStore } from '../tabs/tabs'

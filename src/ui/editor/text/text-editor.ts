@@ -1,6 +1,6 @@
-import type { TextRange } from '../../../manifest/parse/parse-manifest'
-import type { PasteContext } from '../../../manifest/parse/pasted'
-import type { LineEdit } from '../../../manifest/protocol'
+import type { TextRange } from '#manifest/parse/parse-manifest'
+import type { PasteContext } from '#manifest/parse/pasted'
+import type { LineEdit } from '#manifest/protocol'
 import type { PartnerSurface } from '../partners/surface'
 import type { Cursor, Tab } from '../tabs/tab-storage'
 

@@ -1,4 +1,4 @@
-import { isDockerfile } from '../../../lab/commands/dockerfile'
+import { isDockerfile } from '#engine/lab/commands/dockerfile'
 import type { Capability } from '../../session/owners/session'
 import { isScriptName } from '../controller/names'
 import type { Tab } from '../tabs/tab-storage'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { millis, seconds } from '../../../sim/time'
+import { millis, seconds } from '#engine/sim/time'
 import { web } from '../../../testing/page/manifests'
 import { renderPage } from '../../../testing/page/page'
 import { textOf } from '../../../testing/page/queries'

@@ -1,5 +1,5 @@
 import { Repeat } from 'lucide-react'
-import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
+import type { HorizontalPodAutoscaler } from '#engine/api/generated/autoscaling-v2'
 import { Button } from '../../base/controls/button'
 import { openTrafficTo } from '../../commands/workloads/autoscale'
 import { targetsText } from '../../kinds/load/autoscaler-outlook'

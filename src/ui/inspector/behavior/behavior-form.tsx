@@ -1,5 +1,5 @@
 import { type FormEvent, useMemo, useState } from 'react'
-import { type BehaviorKey, behaviorKeys, parseBehavior } from '../../../lab/calls/behavior'
+import { type BehaviorKey, behaviorKeys, parseBehavior } from '#engine/lab/calls/behavior'
 import { Button } from '../../base/controls/button'
 import { TextField } from '../../base/controls/fields'
 import { behaviorOf } from '../../kinds/graph/behavior-edit'

@@ -1,6 +1,6 @@
 import { Suspense } from 'react'
-import { type KubeObject, keyOf } from '../../../api/object'
-import { behaviorAnnotation } from '../../../lab/calls/behavior'
+import { type KubeObject, keyOf } from '#engine/api/object'
+import { behaviorAnnotation } from '#engine/lab/calls/behavior'
 import { lazyComponent } from '../../base/loading/lazy-component'
 import { canEditCalls } from '../../commands/workloads/call-actions'
 import { behaviorOf } from '../../kinds/graph/behavior-edit'

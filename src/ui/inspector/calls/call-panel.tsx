@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { Call } from '../../../lab/calls/call'
+import type { Call } from '#engine/lab/calls/call'
 import { ManualLink } from '../../base/controls/manual-link'
 import { CorrectionButton, useCorrection } from '../../commands/correction-button'
 import { type GraphEdge, type GraphNode, problemText } from '../../kinds/graph/graph'

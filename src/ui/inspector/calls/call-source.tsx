@@ -1,6 +1,6 @@
 import { FileCode2 } from 'lucide-react'
-import { callsAnnotation, formatCalls } from '../../../lab/calls/annotation'
-import type { Call } from '../../../lab/calls/call'
+import { callsAnnotation, formatCalls } from '#engine/lab/calls/annotation'
+import type { Call } from '#engine/lab/calls/call'
 import { Button } from '../../base/controls/button'
 import type { GraphEdge } from '../../kinds/graph/graph'
 import { useField } from '../manifest-quote'

@@ -1,7 +1,7 @@
-import type { Pod } from '../../../api/generated/core-v1'
-import { keyOf } from '../../../api/object'
-import type { MachineState } from '../../../lab/state'
-import { unitNameOf } from '../../../std/unit-name'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { keyOf } from '#engine/api/object'
+import type { MachineState } from '#engine/lab/state'
+import { unitNameOf } from '#engine/std/unit-name'
 import { clockText } from '../../base/time'
 import { viewsOf } from '../../kinds/cluster/views'
 import {

@@ -1,4 +1,4 @@
-import type { MachineState } from '../../../lab/state'
+import type { MachineState } from '#engine/lab/state'
 import { ManualLink } from '../../base/controls/manual-link'
 import {
   type ComponentId,

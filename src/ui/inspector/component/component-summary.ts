@@ -1,4 +1,4 @@
-import type { MachineState } from '../../../lab/state'
+import type { MachineState } from '#engine/lab/state'
 import type { Tone } from '../../kinds/kind'
 import { type ComponentId, componentProcess } from '../../kinds/machine/component-catalog'
 import { type ComponentStatus, usesLeaderElection } from '../../kinds/machine/components'

@@ -1,4 +1,4 @@
-import type { ComponentInspection } from '../../../lab/inspections/inspection'
+import type { ComponentInspection } from '#engine/lab/inspections/inspection'
 import { clockText } from '../../base/time'
 import { StoryButton } from '../../commands/story-button'
 import type { ComponentRef } from '../../kinds/machine/component-catalog'

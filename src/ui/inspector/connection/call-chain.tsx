@@ -1,6 +1,6 @@
 import { Check, CircleDashed, CornerDownRight, X } from 'lucide-react'
-import { shortName } from '../../../lab/traffic/hop-text'
-import { type CallHop, callsAround, type Hop } from '../../../lab/traffic/hops'
+import { shortName } from '#engine/lab/traffic/hop-text'
+import { type CallHop, callsAround, type Hop } from '#engine/lab/traffic/hops'
 
 /** The indentation stops growing at this depth, so that a long chain fits the inspector. */
 const DEPTH_MAX = 8

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterSpec } from '../../../lab/spec/spec'
+import type { ClusterSpec } from '#engine/lab/spec/spec'
 import { web } from '../../../testing/page/manifests'
 import { renderPage, type TestPage } from '../../../testing/page/page'
 

@@ -1,5 +1,5 @@
 import { Minus, Plus } from 'lucide-react'
-import type { TrafficState } from '../../../lab/state'
+import type { TrafficState } from '#engine/lab/state'
 import { Button } from '../../base/controls/button'
 import { IconButton } from '../../base/controls/icon-button'
 import { browserAction } from '../../commands/browser/browser-action'

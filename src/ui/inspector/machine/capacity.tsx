@@ -1,5 +1,5 @@
-import type { Node } from '../../../api/generated/core-v1'
-import { PODS } from '../../../api/resources'
+import type { Node } from '#engine/api/generated/core-v1'
+import { PODS } from '#engine/api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
 import { useBlindSpot } from '../../kinds/cluster/visibility'
 import { noMetricsText, RESOURCE_NAMES, usageText } from '../../kinds/load/usage'

@@ -1,5 +1,5 @@
-import type { EtcdInspection } from '../../../lab/inspections/inspection'
-import { quorumOf } from '../../../lab/quorum'
+import type { EtcdInspection } from '#engine/lab/inspections/inspection'
+import { quorumOf } from '#engine/lab/quorum'
 import { Button } from '../../base/controls/button'
 import { closeUpActions } from '../../commands/close-up-actions'
 import { componentSubject } from '../../kinds/machine/component-catalog'

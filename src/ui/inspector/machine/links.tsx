@@ -1,5 +1,5 @@
 import { Snail, Unplug } from 'lucide-react'
-import type { LinkState, MachineState } from '../../../lab/state'
+import type { LinkState, MachineState } from '#engine/lab/state'
 import { useLab } from '../../session/sources/hooks'
 import { hidesMachineFaults, spoilersStore } from '../../session/teaching/spoilers'
 import { ExpandableList, Section, SubjectLink } from '../parts'

@@ -1,4 +1,4 @@
-import type { MachineState } from '../../../lab/state'
+import type { MachineState } from '#engine/lab/state'
 import { capitalize } from '../../base/words'
 import { useEtcd, useMachine } from '../../marks/machine-hooks'
 import { useMachineInspection } from '../../session/engine/use-inspection'

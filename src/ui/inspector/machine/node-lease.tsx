@@ -1,4 +1,4 @@
-import { quorumOf } from '../../../lab/quorum'
+import { quorumOf } from '#engine/lab/quorum'
 import { clockText, durationText, microsOf } from '../../base/time'
 import { readyStatusOf } from '../../kinds/machine/state'
 import { Explanation } from '../../marks/explanation'

@@ -1,4 +1,4 @@
-import { PODS } from '../../../api/resources'
+import { PODS } from '#engine/api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
 import { useBlindSpot } from '../../kinds/cluster/visibility'
 import { useSession } from '../../session/owners/contexts'

@@ -1,6 +1,6 @@
 import { Skull } from 'lucide-react'
-import type { MachineInspection } from '../../../lab/inspections/inspection'
-import type { MachineState } from '../../../lab/state'
+import type { MachineInspection } from '#engine/lab/inspections/inspection'
+import type { MachineState } from '#engine/lab/state'
 import { Button } from '../../base/controls/button'
 import { durationText } from '../../base/time'
 import { formatCount } from '../../base/words'

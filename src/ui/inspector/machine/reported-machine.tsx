@@ -1,6 +1,6 @@
 // The sections of a real cluster's machine, which have only what its Node and its pods report.
-import type { Node } from '../../../api/generated/core-v1'
-import type { MachineState } from '../../../lab/state'
+import type { Node } from '#engine/api/generated/core-v1'
+import type { MachineState } from '#engine/lab/state'
 import { componentSubject } from '../../kinds/machine/component-catalog'
 import { nodeFacts } from '../../kinds/machine/node'
 import { useComponents } from '../../marks/machine-hooks'

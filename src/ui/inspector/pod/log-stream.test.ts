@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import type { ApiRequest } from '../../../client/request'
-import type { Transport, WatchSink } from '../../../client/transport'
+import type { ApiRequest } from '#engine/client/request'
+import type { Transport, WatchSink } from '#engine/client/transport'
 import { streamLog } from './log-stream'
 
 it('keeps the last lines, and reopens a stream that ended or failed', () => {

@@ -1,6 +1,6 @@
 // Follows a container's log in one request, like `kubectl logs --follow`.
-import type { ApiRequest, ApiResponse } from '../../../client/request'
-import type { Transport, WatchHandle } from '../../../client/transport'
+import type { ApiRequest, ApiResponse } from '#engine/client/request'
+import type { Transport, WatchHandle } from '#engine/client/transport'
 
 /** The wait before the log of a stream that ended is requested again, for a restarted container. */
 const REOPEN_MS = 10_000

@@ -1,5 +1,5 @@
-import type { Container } from '../../../api/generated/core-v1'
-import type { ProbeInspection } from '../../../lab/inspections/inspection'
+import type { Container } from '#engine/api/generated/core-v1'
+import type { ProbeInspection } from '#engine/lab/inspections/inspection'
 import { TimeRing } from '../../marks/time-ring'
 import { ToneIcon } from '../../marks/tone-icon'
 import { useNow } from '../use-now'

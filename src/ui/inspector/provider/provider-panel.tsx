@@ -1,5 +1,5 @@
-import { splitKey } from '../../../api/object'
-import type { BalancerState, InstanceState, ProviderState } from '../../../lab/state'
+import { splitKey } from '#engine/api/object'
+import type { BalancerState, InstanceState, ProviderState } from '#engine/lab/state'
 import { NumberInput } from '../../base/controls/fields'
 import { setCloudQuota } from '../../commands/machines/provider-commands'
 import { priceText, providerView, quotaLabels, targetsText } from '../../kinds/cluster/provider'

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { sessionStore } from '../../session/owners/stores'
 
 /** An unsaved YAML edit, with the version of the object that it is based on. */

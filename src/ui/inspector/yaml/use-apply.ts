@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
-import type { Status } from '../../../api/generated/meta-v1'
-import type { KubeObject } from '../../../api/object'
+import type { Status } from '#engine/api/generated/meta-v1'
+import type { KubeObject } from '#engine/api/object'
 import { notifyApiWrite } from '../../commands/api-changes'
 import { ManifestClient } from '../../commands/manifest/manifest-client'
 import { APPLY_QUESTION, confirmDataLoss } from '../../commands/objects/confirm-data-loss'

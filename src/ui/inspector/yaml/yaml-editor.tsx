@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react'
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { Button } from '../../base/controls/button'
 import { ForbiddenHelp } from '../../commands/access/forbidden-help'
 import { useSession } from '../../session/owners/contexts'

@@ -1,6 +1,6 @@
 import { Check, Copy, FilePen, Pencil } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { Button } from '../../base/controls/button'
 import { copyText } from '../../base/sharing/clipboard'
 import { openObjectText } from '../../commands/objects/object-text'

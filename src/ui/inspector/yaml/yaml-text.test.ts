@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { changedFields, editableText, updateBody, yamlText } from './yaml-text'
 
 const object = {

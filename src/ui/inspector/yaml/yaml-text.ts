@@ -1,7 +1,7 @@
 import { stringify } from 'yaml'
-import type { Status } from '../../../api/generated/meta-v1'
-import type { KubeObject } from '../../../api/object'
-import { type Fields, omitUndefined } from '../../../std/plain-object'
+import type { Status } from '#engine/api/generated/meta-v1'
+import type { KubeObject } from '#engine/api/object'
+import { type Fields, omitUndefined } from '#engine/std/plain-object'
 import { fieldChanges, pathText } from '../../marks/diff/field-changes'
 
 const YAML_OPTIONS = { lineWidth: 0, aliasDuplicateObjects: false } as const

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Event } from '../../../api/generated/core-v1'
+import type { Event } from '#engine/api/generated/core-v1'
 import { pageFixture } from '../../session/owners/session-fixture'
 import { spoilersOf } from '../../session/teaching/spoilers'
 import { ActivityLog } from './activity-log'

@@ -1,4 +1,4 @@
-import type { Caption } from '../../../lab/explanations/caption'
+import type { Caption } from '#engine/lab/explanations/caption'
 
 type Changes = Partial<Caption> & { readonly machines?: readonly string[] }
 

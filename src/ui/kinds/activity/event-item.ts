@@ -1,5 +1,5 @@
-import type { Event } from '../../../api/generated/core-v1'
-import type { CaptionTone } from '../../../lab/explanations/caption'
+import type { Event } from '#engine/api/generated/core-v1'
+import type { CaptionTone } from '#engine/lab/explanations/caption'
 import { microsOf, SECOND } from '../../base/time'
 import { pathOfReference, subjectOfPath } from '../../session/objects/object-path'
 import type { ActivityItem } from './item'

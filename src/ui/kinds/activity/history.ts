@@ -3,7 +3,7 @@ import type {
   HistoryInspection,
   IncidentsInspection,
   VisitBucket,
-} from '../../../lab/inspections/history'
+} from '#engine/lab/inspections/history'
 import { useInspection } from '../../session/engine/use-inspection'
 import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'
 

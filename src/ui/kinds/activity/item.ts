@@ -1,4 +1,4 @@
-import type { Caption } from '../../../lab/explanations/caption'
+import type { Caption } from '#engine/lab/explanations/caption'
 import { kindTitle, pathOfReference, subjectOfPath } from '../../session/objects/object-path'
 import type { Subject } from '../../session/subject'
 

@@ -1,4 +1,4 @@
-import { requestsFailReason } from '../../../lab/explanations/caption'
+import { requestsFailReason } from '#engine/lab/explanations/caption'
 import { hidesMachineFaults, type Spoilers } from '../../session/teaching/spoilers'
 import type { ActivityItem } from './item'
 

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import type { Comparison } from '../kind'
 
 /** Builds a comparison row for a desired and an observed value that should be equal. */

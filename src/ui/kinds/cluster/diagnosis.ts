@@ -1,11 +1,11 @@
 // The page's access to the diagnosis, from which it learns what doesn't work, and why. A diagnosis
 // describes one instant, so this file compares it with the previous one to find an outage that lasts.
 
-import type { KubeObject } from '../../../api/object'
-import { isDown } from '../../../lab/diagnosis/alarms'
-import { type Diagnosis, type Entry, entryOf, objectId } from '../../../lab/diagnosis/diagnosis'
-import { markedRemarksOf, shortText } from '../../../lab/diagnosis/text'
-import type { ActionReport, Lead } from '../../../lab/explanations/result'
+import type { KubeObject } from '#engine/api/object'
+import { isDown } from '#engine/lab/diagnosis/alarms'
+import { type Diagnosis, type Entry, entryOf, objectId } from '#engine/lab/diagnosis/diagnosis'
+import { markedRemarksOf, shortText } from '#engine/lab/diagnosis/text'
+import type { ActionReport, Lead } from '#engine/lab/explanations/result'
 import { capitalize } from '../../base/words'
 import { perSession } from '../../session/owners/stores'
 import { derive, deriveAsIs } from '../../session/sources/derive'

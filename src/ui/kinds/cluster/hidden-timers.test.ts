@@ -1,6 +1,6 @@
 // @vitest-environment jsdom
 import { expect, it } from 'vitest'
-import type { Pod } from '../../../api/generated/core-v1'
+import type { Pod } from '#engine/api/generated/core-v1'
 import { sessionFixture } from '../../session/owners/session-fixture'
 import { lab, machine } from '../machine/lab-fixture'
 import { timersOf } from './timers'

@@ -1,7 +1,7 @@
 // The faults that the user has set in the lab. The diagnosis lacks those that harm nothing yet.
 
-import { describeRegistry } from '../../../lab/commands/registries'
-import type { LabState } from '../../../lab/state'
+import { describeRegistry } from '#engine/lab/commands/registries'
+import type { LabState } from '#engine/lab/state'
 import { durationText } from '../../base/time'
 import { etcdFaults } from '../machine/etcd'
 import { splitText } from '../machine/split'

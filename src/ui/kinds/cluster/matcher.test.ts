@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Pod } from '../../../api/generated/core-v1'
+import type { Pod } from '#engine/api/generated/core-v1'
 import { emptyFilter, type FilterValues, isFiltering } from '../../session/view/filter-state'
 import { labelError, objectMatcher, podMatcher } from './matcher'
 

@@ -1,11 +1,11 @@
-import type { Pod } from '../../../api/generated/core-v1'
+import type { Pod } from '#engine/api/generated/core-v1'
 import {
   type Labels,
   matchesLabels,
   parseLabelSelector,
   type Requirements,
-} from '../../../api/machinery/selectors'
-import { controllerOf, type KubeObject } from '../../../api/object'
+} from '#engine/api/machinery/selectors'
+import { controllerOf, type KubeObject } from '#engine/api/object'
 import type { FilterValues } from '../../session/view/filter-state'
 import type { PodView } from '../pod/state'
 

@@ -1,6 +1,6 @@
 // The namespaces that the stage draws as frames.
-import type { KubeObject } from '../../../api/object'
-import { compareNaturally } from '../../../std/natural-order'
+import type { KubeObject } from '#engine/api/object'
+import { compareNaturally } from '#engine/std/natural-order'
 import { namespaceNames } from '../../session/objects/namespace-names'
 import type { Session } from '../../session/owners/session'
 import { perSession } from '../../session/owners/stores'

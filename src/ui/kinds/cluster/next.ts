@@ -1,5 +1,5 @@
-import type { Node, Pod } from '../../../api/generated/core-v1'
-import { type KubeObject, keyOf } from '../../../api/object'
+import type { Node, Pod } from '#engine/api/generated/core-v1'
+import { type KubeObject, keyOf } from '#engine/api/object'
 import { clockText, countdownText } from '../../base/time'
 import type { Session } from '../../session/owners/session'
 import type { Subject } from '../../session/subject'

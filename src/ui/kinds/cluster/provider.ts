@@ -1,5 +1,5 @@
-import type { ManagedName } from '../../../lab/spec/spec'
-import type { BalancerState, ProviderApiState, ProviderState, QuotaName } from '../../../lab/state'
+import type { ManagedName } from '#engine/lab/spec/spec'
+import type { BalancerState, ProviderApiState, ProviderState, QuotaName } from '#engine/lab/state'
 import { formatCount } from '../../base/words'
 
 const managers: { readonly [name in ManagedName]: string } = {

@@ -1,7 +1,7 @@
-import type { PersistentVolume, Pod } from '../../../api/generated/core-v1'
-import { selectorMatches } from '../../../api/machinery/selectors'
-import type { KubeObject } from '../../../api/object'
-import { PODS } from '../../../api/resources'
+import type { PersistentVolume, Pod } from '#engine/api/generated/core-v1'
+import { selectorMatches } from '#engine/api/machinery/selectors'
+import type { KubeObject } from '#engine/api/object'
+import { PODS } from '#engine/api/resources'
 import {
   kindOfPlural,
   type PathParts,

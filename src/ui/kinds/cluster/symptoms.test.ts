@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import type { Node, Pod } from '../../../api/generated/core-v1'
-import { textAt } from '../../../lab/explanations/caption'
+import type { Node, Pod } from '#engine/api/generated/core-v1'
+import { textAt } from '#engine/lab/explanations/caption'
 import type { Page } from '../../session/owners/page'
 import { pageFixture } from '../../session/owners/session-fixture'
 import {

@@ -1,7 +1,7 @@
 // The views of pods and machines as the page shows them: complete, or reduced to what kubectl would
 // print while `session/spoilers.ts` hides explanations.
-import type { Node, Pod } from '../../../api/generated/core-v1'
-import type { MachineState } from '../../../lab/state'
+import type { Node, Pod } from '#engine/api/generated/core-v1'
+import type { MachineState } from '#engine/lab/state'
 import { formatCount, formatList, pluralize } from '../../base/words'
 import type { Spoilers } from '../../session/teaching/spoilers'
 import { hidesExplanations, hidesMachineFaults } from '../../session/teaching/spoilers'

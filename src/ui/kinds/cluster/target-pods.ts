@@ -1,9 +1,9 @@
 // Finds the pods that a stage direction means, if it names their workload.
 import { useMemo } from 'react'
-import type { Pod } from '../../../api/generated/core-v1'
-import { controllerOf, type KubeObject } from '../../../api/object'
-import { templateOf } from '../../../explain/references/pod-template'
-import type { ObjectsTarget } from '../../../lab/lessons/stage-direction'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { controllerOf, type KubeObject } from '#engine/api/object'
+import { templateOf } from '#engine/explain/references/pod-template'
+import type { ObjectsTarget } from '#engine/lab/lessons/stage-direction'
 import type { ClusterStore } from '../../session/objects/cluster-store'
 import { useSession } from '../../session/owners/contexts'
 import { useAll } from '../../session/sources/hooks'

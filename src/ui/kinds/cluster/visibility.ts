@@ -1,5 +1,5 @@
 // Whether the page has all objects of a kind, and the words for when it doesn't.
-import type { ResourceRef } from '../../../api/object'
+import type { ResourceRef } from '#engine/api/object'
 import { formatCount, formatList } from '../../base/words'
 import { accessTo, isComplete, type KindAccess } from '../../session/objects/kind-access'
 import { useSession } from '../../session/owners/contexts'

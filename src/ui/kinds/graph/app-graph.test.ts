@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { apiVersionOf, type KubeObject } from '../../../api/object'
+import { apiVersionOf, type KubeObject } from '#engine/api/object'
 import { BUILT_IN_RESOURCES } from '../../session/objects/other-kinds'
 import { LAST_APPLIED } from '../objects/last-applied'
 import { appGraph, type GraphOptions } from './app-graph'

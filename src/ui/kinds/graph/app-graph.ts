@@ -1,12 +1,12 @@
 // Builds the graph. References are resolved twice: among the live objects, and among the objects as
 // they would be after Apply. What only the second pass finds is a draft.
 
-import type { NetworkPolicy } from '../../../api/generated/networking-v1'
-import type { KubeObject } from '../../../api/object'
-import { storedRevision } from '../../../lab/inspections/helm-release'
-import { compareText } from '../../../std/go-text'
-import { groupBy } from '../../../std/group-by'
-import { childAt } from '../../../std/plain-object'
+import type { NetworkPolicy } from '#engine/api/generated/networking-v1'
+import type { KubeObject } from '#engine/api/object'
+import { storedRevision } from '#engine/lab/inspections/helm-release'
+import { compareText } from '#engine/std/go-text'
+import { groupBy } from '#engine/std/group-by'
+import { childAt } from '#engine/std/plain-object'
 import type { CallOrigin } from '../../session/owners/features'
 import { type Draft, lineOf, type OddLine } from '../../session/work/editor-link'
 import { isSystemNamespace } from '../objects/system-namespaces'

@@ -1,7 +1,7 @@
 // Reads and changes the behavior that a workload's pod template states.
-import type { KubeObject } from '../../../api/object'
-import { templateOf } from '../../../explain/references/pod-template'
-import { behaviorAnnotation, splitBehavior } from '../../../lab/calls/behavior'
+import type { KubeObject } from '#engine/api/object'
+import { templateOf } from '#engine/explain/references/pod-template'
+import { behaviorAnnotation, splitBehavior } from '#engine/lab/calls/behavior'
 import type { BehaviorEdit } from '../../session/owners/features'
 
 /** Undefined if the workload has no such annotation. */

@@ -1,14 +1,14 @@
 // Turns an edit on the picture into the value of the workload's annotation.
-import type { KubeObject } from '../../../api/object'
-import { templateOf } from '../../../explain/references/pod-template'
+import type { KubeObject } from '#engine/api/object'
+import { templateOf } from '#engine/explain/references/pod-template'
 import {
   type CallEntry,
   callsAnnotation,
   formatCalls,
   parseCalls,
-} from '../../../lab/calls/annotation'
-import { groupBy } from '../../../std/group-by'
-import { withField } from '../../../std/plain-object'
+} from '#engine/lab/calls/annotation'
+import { groupBy } from '#engine/std/group-by'
+import { withField } from '#engine/std/plain-object'
 import type { CallEdit } from '../../session/owners/features'
 import { annotationPath, type FoundCall, searchCalls } from './calls'
 import type { AppGraph, GraphNode } from './graph'

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { BaseSource } from '../../session/sources/mutable-source'
 import { cachedSearch, type Search, searchCalls } from './calls'
 import type { ObjectIndex } from './object-index'

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { parse } from 'yaml'
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import type { CallEdit } from '../../session/owners/features'
 import { appGraph, type GraphOptions, withCalls } from './app-graph'
 import { annotationAfter, callableServices } from './call-edit'

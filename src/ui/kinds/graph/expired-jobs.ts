@@ -1,5 +1,5 @@
-import type { Job } from '../../../api/generated/batch-v1'
-import { keyOf } from '../../../api/object'
+import type { Job } from '#engine/api/generated/batch-v1'
+import { keyOf } from '#engine/api/object'
 import { perSession } from '../../session/owners/stores'
 import { type Derived, derive } from '../../session/sources/derive'
 import { editorLinkOf } from '../../session/work/editor-link'

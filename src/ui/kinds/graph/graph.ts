@@ -1,7 +1,7 @@
 // The App view's model: the user's objects and their relations, as plain data.
-import type { Relation } from '../../../explain/references/reference'
-import type { Call } from '../../../lab/calls/call'
-import type { HelmRelease, HelmRevision } from '../../../lab/inspections/helm-release'
+import type { Relation } from '#engine/explain/references/reference'
+import type { Call } from '#engine/lab/calls/call'
+import type { HelmRelease, HelmRevision } from '#engine/lab/inspections/helm-release'
 import type { CallOrigin } from '../../session/owners/features'
 import type { Subject } from '../../session/subject'
 

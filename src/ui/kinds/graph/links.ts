@@ -1,13 +1,13 @@
 // Resolves references against a set of objects.
-import type { StatefulSet } from '../../../api/generated/apps-v1'
-import type { RoleBinding } from '../../../api/generated/rbac-v1'
-import { templateOf, WORKLOAD_TYPES } from '../../../explain/references/pod-template'
+import type { StatefulSet } from '#engine/api/generated/apps-v1'
+import type { RoleBinding } from '#engine/api/generated/rbac-v1'
+import { templateOf, WORKLOAD_TYPES } from '#engine/explain/references/pod-template'
 import type {
   NameReference,
   Relation,
   SelectorReference,
-} from '../../../explain/references/reference'
-import { referencesOf } from '../../../explain/references/references'
+} from '#engine/explain/references/reference'
+import { referencesOf } from '#engine/explain/references/references'
 import { selectorText } from '../objects/relations'
 import type { GraphEdge, Presence } from './graph'
 import {

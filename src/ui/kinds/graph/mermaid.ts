@@ -1,5 +1,5 @@
-import type { Relation } from '../../../explain/references/reference'
-import { groupBy } from '../../../std/group-by'
+import type { Relation } from '#engine/explain/references/reference'
+import { groupBy } from '#engine/std/group-by'
 import type { AppGraph, GraphNode } from './graph'
 
 const WIRES: readonly Relation[] = ['routes', 'selects', 'calls']

@@ -1,5 +1,5 @@
-import type { KubeObject } from '../../../api/object'
-import { typeOf } from '../../../explain/references/object-type'
+import type { KubeObject } from '#engine/api/object'
+import { typeOf } from '#engine/explain/references/object-type'
 
 /** Identifies an object in any API version. `namespace` is empty if it is cluster-scoped. */
 export interface ObjectName {

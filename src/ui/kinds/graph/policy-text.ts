@@ -1,10 +1,10 @@
-import type { LabelSelector } from '../../../api/generated/meta-v1'
+import type { LabelSelector } from '#engine/api/generated/meta-v1'
 import type {
   NetworkPolicy,
   NetworkPolicyPeer,
   NetworkPolicyPort,
-} from '../../../api/generated/networking-v1'
-import { selectorMatches } from '../../../api/machinery/selectors'
+} from '#engine/api/generated/networking-v1'
+import { selectorMatches } from '#engine/api/machinery/selectors'
 import { formatList, pluralize } from '../../base/words'
 import { selectorText } from '../objects/relations'
 import { directionsOf, peerText } from '../service/network-policy'

@@ -1,14 +1,14 @@
 // Words the verdict on a connection, which comes from the nodes' evaluator of NetworkPolicies.
 
-import type { ContainerPort } from '../../../api/generated/core-v1'
+import type { ContainerPort } from '#engine/api/generated/core-v1'
+import type { Labels } from '#engine/api/machinery/selectors'
 import {
   type Direction,
   evaluatePolicies,
   type PodIdentity,
   type Policy,
-} from '../../../api/machinery/network-policies'
-import type { Labels } from '../../../api/machinery/selectors'
-import { splitKey } from '../../../api/object'
+} from '#engine/api/networking/network-policies'
+import { splitKey } from '#engine/api/object'
 import type { RulePart } from './rule-marks'
 
 /** A pod at one end of a connection. `ip` is empty if it doesn't run. */

@@ -2,7 +2,7 @@ import {
   type HelmRelease,
   managingRelease,
   storedRevision,
-} from '../../../lab/inspections/helm-release'
+} from '#engine/lab/inspections/helm-release'
 import type { GraphEdge, GraphNode } from './graph'
 import type { LinkScope } from './links'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { newClusterDefaults } from '../../../lab/spec/spec'
+import { newClusterDefaults } from '#engine/lab/spec/spec'
 import shop from '../../../testing/fixtures/shop.yaml?raw'
 import { renderPage } from '../../../testing/page/page'
 import { setExercise } from '../../session/teaching/spoilers'

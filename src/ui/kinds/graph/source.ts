@@ -1,8 +1,8 @@
 // The graph of a session's cluster and editor.
 
-import type { Pod } from '../../../api/generated/core-v1'
-import { isReady } from '../../../api/machinery/conditions'
-import { type KubeObject, keyOf } from '../../../api/object'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { isReady } from '#engine/api/machinery/conditions'
+import { type KubeObject, keyOf } from '#engine/api/object'
 import { supports } from '../../session/capabilities'
 import type { ClusterStore } from '../../session/objects/cluster-store'
 import { accessKeyOf, accessTo, isComplete } from '../../session/objects/kind-access'

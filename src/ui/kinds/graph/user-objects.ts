@@ -1,6 +1,6 @@
 // Separates the user's objects from the cluster's own, mostly by their field managers.
-import type { KubeObject } from '../../../api/object'
-import { typeOf } from '../../../explain/references/object-type'
+import type { KubeObject } from '#engine/api/object'
+import { typeOf } from '#engine/explain/references/object-type'
 import { isBuiltInObject } from '../objects/built-in-objects'
 import { LAST_APPLIED } from '../objects/last-applied'
 import { isSystemNamespace } from '../objects/system-namespaces'

@@ -1,7 +1,7 @@
 // Which workload each pod belongs to.
-import type { OwnerReference } from '../../../api/generated/meta-v1'
-import { controllerOf, type KubeObject } from '../../../api/object'
-import { typeOf } from '../../../explain/references/object-type'
+import type { OwnerReference } from '#engine/api/generated/meta-v1'
+import { controllerOf, type KubeObject } from '#engine/api/object'
+import { typeOf } from '#engine/explain/references/object-type'
 import { nameOf, type ObjectName } from './node-id'
 
 export type ObjectsByUid = ReadonlyMap<string | undefined, KubeObject>

@@ -1,5 +1,5 @@
 // The metrics that an autoscaler reads.
-import type { AutoscalerDecision, MetricReading } from '../../../api/autoscaler-report'
+import type { AutoscalerDecision, MetricReading } from '#engine/api/autoscaler-report'
 import { memoryText } from '../machine/capacity'
 
 /** Returns the reading that calls for the most replicas, and so decides. */

@@ -1,10 +1,10 @@
 // Explains what a HorizontalPodAutoscaler does next, or why it can't act.
 
-import type { AutoscalerDecision, AutoscalerReport } from '../../../api/autoscaler-report'
-import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
-import { formatTargets } from '../../../api/tables/autoscaling'
-import { countdownText } from '../../../lab/explanations/caption'
-import { metricFailureOf } from '../../../lab/explanations/metric-failures'
+import type { AutoscalerDecision, AutoscalerReport } from '#engine/api/autoscaler-report'
+import type { HorizontalPodAutoscaler } from '#engine/api/generated/autoscaling-v2'
+import { formatTargets } from '#engine/api/tables/autoscaling'
+import { countdownText } from '#engine/lab/explanations/caption'
+import { metricFailureOf } from '#engine/lab/explanations/metric-failures'
 import { formatCount } from '../../base/words'
 import type { Tone } from '../kind'
 import { type ConditionLike, conditionOf } from '../objects/conditions'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { AutoscalerDecision } from '../../../api/autoscaler-report'
-import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
+import type { AutoscalerDecision } from '#engine/api/autoscaler-report'
+import type { HorizontalPodAutoscaler } from '#engine/api/generated/autoscaling-v2'
 import { outlookOf } from './autoscaler-outlook'
 
 const SECOND = 1_000_000

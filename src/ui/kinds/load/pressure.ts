@@ -1,5 +1,5 @@
 // Explains a node's pressure conditions, a pod's eviction and a resize that waits.
-import type { Node, Pod } from '../../../api/generated/core-v1'
+import type { Node, Pod } from '#engine/api/generated/core-v1'
 import { trueCondition, withReason } from '../objects/conditions'
 
 /** A pressure condition that is True. */

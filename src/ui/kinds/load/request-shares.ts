@@ -1,4 +1,4 @@
-import type { Node, Pod } from '../../../api/generated/core-v1'
+import type { Node, Pod } from '#engine/api/generated/core-v1'
 import { amountsOf, podRequests } from '../machine/capacity'
 import { isSystemNamespace } from '../objects/system-namespaces'
 import type { Resource } from './usage'

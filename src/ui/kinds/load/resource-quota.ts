@@ -1,5 +1,5 @@
-import type { ResourceQuota } from '../../../api/generated/core-v1'
-import { compareQuantity, parseQuantity, quantityMilliValue } from '../../../api/machinery/quantity'
+import type { ResourceQuota } from '#engine/api/generated/core-v1'
+import { compareQuantity, parseQuantity, quantityMilliValue } from '#engine/api/machinery/quantity'
 import { formatList } from '../../base/words'
 import { limitRow } from '../cluster/comparison'
 import type { Kind } from '../kind'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Pod } from '../../../api/generated/core-v1'
+import type { Pod } from '#engine/api/generated/core-v1'
 import type { Sample } from '../../session/objects/metrics-query'
 import { leadingUse, podUseOf, resourceUseText } from './usage'
 

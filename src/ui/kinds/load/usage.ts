@@ -1,5 +1,5 @@
 // Compares what a pod uses with its requests and limits.
-import type { Container, Pod } from '../../../api/generated/core-v1'
+import type { Container, Pod } from '#engine/api/generated/core-v1'
 import type { MetricsResult, Sample, Usage } from '../../session/objects/metrics-query'
 import { amountsOf, memoryText } from '../machine/capacity'
 import { containerViews } from '../pod/container-view'

@@ -1,6 +1,6 @@
 // What pods request of each of a node's resources. The cards need only `capacity.ts`.
-import type { Node, Pod } from '../../../api/generated/core-v1'
-import { isPodTerminal } from '../../../api/machinery/pod-phase'
+import type { Node, Pod } from '#engine/api/generated/core-v1'
+import { isPodTerminal } from '#engine/api/workloads/pod-phase'
 import { type Amount, amountsOf, memoryText, podRequests } from './capacity'
 
 function sumOf(a: Amount, b: Amount): Amount {

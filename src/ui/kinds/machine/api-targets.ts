@@ -1,4 +1,4 @@
-import type { BalancerTargetState } from '../../../lab/state'
+import type { BalancerTargetState } from '#engine/lab/state'
 
 /** Formats the results of a load balancer's health checks, such as `2 of 3 healthy`. */
 export function healthText(targets: readonly BalancerTargetState[]): string {

@@ -1,11 +1,11 @@
-import type { Node, Pod } from '../../../api/generated/core-v1'
-import { isPodTerminal } from '../../../api/machinery/pod-phase'
+import type { Node, Pod } from '#engine/api/generated/core-v1'
+import { mustQuantity, quantityMilliValue, quantityValue } from '#engine/api/machinery/quantity'
+import { isPodTerminal } from '#engine/api/workloads/pod-phase'
 import {
   effectiveRequests,
   type ResourceList,
   wholeAmountsOf,
-} from '../../../api/machinery/pod-total'
-import { mustQuantity, quantityMilliValue, quantityValue } from '../../../api/machinery/quantity'
+} from '#engine/api/workloads/pod-total'
 
 /** The CPU and memory that pods request on a node, with the node's allocatable totals. */
 export interface Capacity {

@@ -1,6 +1,6 @@
 // The Kubernetes components that the stage draws on machines: their names and processes.
-import { type ComponentId, componentIds } from '../../../lab/lessons/stage-direction'
-import type { MachineState, ProcessState } from '../../../lab/state'
+import { type ComponentId, componentIds } from '#engine/lab/lessons/stage-direction'
+import type { MachineState, ProcessState } from '#engine/lab/state'
 import type { Subject } from '../../session/subject'
 
 export { type ComponentId, componentIds }

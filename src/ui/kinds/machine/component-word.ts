@@ -1,5 +1,5 @@
-import { quorumOf, reachableVotes } from '../../../lab/quorum'
-import type { LabState } from '../../../lab/state'
+import { quorumOf, reachableVotes } from '#engine/lab/quorum'
+import type { LabState } from '#engine/lab/state'
 import { formatCount } from '../../base/words'
 import type { Spoilers } from '../../session/teaching/spoilers'
 import { hidesExplanations } from '../../session/teaching/spoilers'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { EtcdState, LabState } from '../../../lab/state'
+import type { EtcdState, LabState } from '#engine/lab/state'
 import { healthText } from './api-targets'
 import { componentViews, nodeComponentStatus, withActualHealth } from './components'
 import { isEtcdSteady } from './etcd'

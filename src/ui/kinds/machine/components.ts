@@ -1,8 +1,8 @@
-import type { Pod } from '../../../api/generated/core-v1'
-import { isReady } from '../../../api/machinery/conditions'
-import { controllerOf } from '../../../api/object'
-import { quorumOf, voters } from '../../../lab/quorum'
-import type { EtcdState, LabState, MachineState } from '../../../lab/state'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { isReady } from '#engine/api/machinery/conditions'
+import { controllerOf } from '#engine/api/object'
+import { quorumOf, voters } from '#engine/lab/quorum'
+import type { EtcdState, LabState, MachineState } from '#engine/lab/state'
 import { type ComponentId, componentCatalog, componentProcess } from './component-catalog'
 import { etcdRoleView } from './etcd'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { quorumOf } from '../../../lab/quorum'
+import { quorumOf } from '#engine/lab/quorum'
 import { etcdFaults } from './etcd'
 import { lab, machine } from './lab-fixture'
 

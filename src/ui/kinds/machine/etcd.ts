@@ -1,5 +1,5 @@
-import { quorumOf, voters } from '../../../lab/quorum'
-import type { EtcdState, LabState, MachineState } from '../../../lab/state'
+import { quorumOf, voters } from '#engine/lab/quorum'
+import type { EtcdState, LabState, MachineState } from '#engine/lab/state'
 import { capitalize, formatCount } from '../../base/words'
 import type { Spoilers } from '../../session/teaching/spoilers'
 import { hidesExplanations } from '../../session/teaching/spoilers'

@@ -1,7 +1,7 @@
 // Whether a kubelet's heartbeats, the renewals of its Node's Lease, arrive in etcd.
 
-import { quorumOf } from '../../../lab/quorum'
-import type { LabState, MachineState } from '../../../lab/state'
+import { quorumOf } from '#engine/lab/quorum'
+import type { LabState, MachineState } from '#engine/lab/state'
 import { nodeComponentStatus } from './components'
 import type { MachineView } from './state'
 

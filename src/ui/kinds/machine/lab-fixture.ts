@@ -1,4 +1,4 @@
-import type { LabState, MachineState } from '../../../lab/state'
+import type { LabState, MachineState } from '#engine/lab/state'
 
 /** Builds a MachineState for tests. The name's prefix determines the role. */
 export function machine(id: string, changes: Partial<MachineState> = {}): MachineState {

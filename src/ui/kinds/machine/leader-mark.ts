@@ -1,5 +1,5 @@
 // Marks the current and the former leader of a component, and the time left on its Lease.
-import type { Handover, LabState } from '../../../lab/state'
+import type { Handover, LabState } from '#engine/lab/state'
 import { countdownText, SECOND } from '../../base/time'
 import type { ComponentRef } from './component-catalog'
 import type { ComponentStatus } from './components'

@@ -1,5 +1,5 @@
-import type { Lease } from '../../../api/generated/coordination-v1'
-import type { Node } from '../../../api/generated/core-v1'
+import type { Lease } from '#engine/api/generated/coordination-v1'
+import type { Node } from '#engine/api/generated/core-v1'
 
 /**
  * Extracts the machine name from a Lease's `holderIdentity`: `master-2_3f0c…` → `master-2`.

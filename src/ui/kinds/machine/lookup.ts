@@ -1,4 +1,4 @@
-import type { MachineState } from '../../../lab/state'
+import type { MachineState } from '#engine/lab/state'
 
 /**
  * Caches the index by name, keyed weakly by the array of machines. Without this cache, one lookup

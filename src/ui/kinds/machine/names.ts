@@ -1,5 +1,5 @@
 // Shortens the long names that cloud providers give their machines.
-import type { MachineState } from '../../../lab/state'
+import type { MachineState } from '#engine/lab/state'
 
 /** A name of up to this many characters fits on a card. */
 const SHORT_MAX = 18

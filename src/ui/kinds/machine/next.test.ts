@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Node } from '../../../api/generated/core-v1'
-import type { MachineState } from '../../../lab/state'
+import type { Node } from '#engine/api/generated/core-v1'
+import type { MachineState } from '#engine/lab/state'
 import { machineSteps } from './next'
 
 const machine = (id: string, state?: 'cut' | 'slow') =>

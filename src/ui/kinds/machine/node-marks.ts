@@ -1,4 +1,4 @@
-import type { Node } from '../../../api/generated/core-v1'
+import type { Node } from '#engine/api/generated/core-v1'
 
 export interface NodeMark {
   readonly text: string

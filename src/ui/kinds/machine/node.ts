@@ -1,5 +1,5 @@
-import type { Node } from '../../../api/generated/core-v1'
-import { readyCondition } from '../../../api/machinery/conditions'
+import type { Node } from '#engine/api/generated/core-v1'
+import { readyCondition } from '#engine/api/machinery/conditions'
 import type { Kind } from '../kind'
 import { cpuCapacityText, memoryCapacityText } from './capacity'
 import { isUninitialized, readyStatusOf } from './state'

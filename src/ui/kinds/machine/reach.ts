@@ -1,5 +1,5 @@
-import { peerFilter } from '../../../lab/machine-roles'
-import type { LinkState, MachineState } from '../../../lab/state'
+import { peerFilter } from '#engine/lab/machine-roles'
+import type { LinkState, MachineState } from '#engine/lab/state'
 import { machinesByName } from './lookup'
 
 /** Classifies which other machines a machine can reach over the network. */

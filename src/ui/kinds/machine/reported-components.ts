@@ -1,5 +1,5 @@
 // A real cluster's control plane components, as their mirror pods and leader Leases report them.
-import type { Pod } from '../../../api/generated/core-v1'
+import type { Pod } from '#engine/api/generated/core-v1'
 import { podView } from '../pod/state'
 import { componentCatalog } from './component-catalog'
 import { type ComponentName, type ComponentView, componentNames, type Leaders } from './components'

@@ -1,4 +1,4 @@
-import type { RuntimeName } from '../../../lab/spec/spec'
+import type { RuntimeName } from '#engine/lab/spec/spec'
 
 /** The container runtimes that workers can use, with their display names. */
 export const workerRuntimes: readonly { readonly value: RuntimeName; readonly label: string }[] = [

@@ -1,7 +1,7 @@
 // Describes a network split: which machines are on each side, and whether etcd can write there.
-import type { NetworkGroups } from '../../../lab/commands/commands'
-import { quorumOf, voters } from '../../../lab/quorum'
-import type { EtcdState, LabState, MachineRole, MachineState } from '../../../lab/state'
+import type { NetworkGroups } from '#engine/lab/commands/commands'
+import { quorumOf, voters } from '#engine/lab/quorum'
+import type { EtcdState, LabState, MachineRole, MachineState } from '#engine/lab/state'
 import { formatCount, formatList } from '../../base/words'
 import { machinesByName } from './lookup'
 import { cutLinks } from './reach'

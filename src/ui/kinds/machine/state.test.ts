@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Node } from '../../../api/generated/core-v1'
-import type { MachineState } from '../../../lab/state'
+import type { Node } from '#engine/api/generated/core-v1'
+import type { MachineState } from '#engine/lab/state'
 import { cut, machine } from './lab-fixture'
 import { reachOf } from './reach'
 import { machineView } from './state'

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { customKindFor } from '../../session/objects/object-path'
 import { isSystemNamespace } from './system-namespaces'
 

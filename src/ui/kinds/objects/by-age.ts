@@ -1,4 +1,4 @@
-import { type KubeObject, keyOf } from '../../../api/object'
+import { type KubeObject, keyOf } from '#engine/api/object'
 
 /**
  * Compares objects by creation time, oldest first, so that a new object doesn't move the existing

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import type { Kind } from '../kind'
 
 export interface ConditionLike {

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 
 /** Returns an object's `creationTimestamp`, as a sort key that never changes. */
 export function createdAt(object: KubeObject): string {

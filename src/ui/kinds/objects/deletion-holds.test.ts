@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { deletionHolds } from './deletion-holds'
 
 function terminating(kind: string, metadata: object, fields: object = {}): KubeObject {

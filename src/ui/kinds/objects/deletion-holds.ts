@@ -1,7 +1,7 @@
 // Explains what keeps a Terminating object in the API.
-import type { Namespace, PersistentVolumeClaim, Pod } from '../../../api/generated/core-v1'
-import { type KubeObject, keyOf } from '../../../api/object'
-import { claimKeysOf } from '../../../api/storage/claims'
+import type { Namespace, PersistentVolumeClaim, Pod } from '#engine/api/generated/core-v1'
+import { type KubeObject, keyOf } from '#engine/api/object'
+import { claimKeysOf } from '#engine/api/storage/claims'
 import { customKindFor } from '../../session/objects/object-path'
 import { trueCondition } from './conditions'
 

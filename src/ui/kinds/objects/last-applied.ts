@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 
 /** The annotation in which `kubectl apply` stores the last applied configuration. */
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'

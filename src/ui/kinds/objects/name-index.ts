@@ -1,9 +1,9 @@
-import { controllerOf, type KubeObject } from '../../../api/object'
+import { controllerOf, type KubeObject } from '#engine/api/object'
 import {
   indexNames,
   type NameIndex,
   neededNamespace,
-} from '../../../lab/explanations/distinct-names'
+} from '#engine/lab/explanations/distinct-names'
 import { useSession } from '../../session/owners/contexts'
 import { perSession } from '../../session/owners/stores'
 import { derive, deriveAsIs } from '../../session/sources/derive'

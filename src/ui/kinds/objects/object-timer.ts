@@ -1,4 +1,4 @@
-import { type KubeObject, type ResourceRef, resourcePath } from '../../../api/object'
+import { type KubeObject, type ResourceRef, resourcePath } from '#engine/api/object'
 import { SECOND } from '../../base/time'
 import { subjectOfPath } from '../../session/objects/object-path'
 import type { LabTimer } from '../kind'

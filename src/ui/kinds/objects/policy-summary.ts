@@ -3,9 +3,9 @@ import type {
   ValidatingAdmissionPolicy,
   ValidatingAdmissionPolicyBinding,
   ValidatingWebhookConfiguration,
-} from '../../../api/generated/admissionregistration-v1'
-import type { Role, RoleBinding } from '../../../api/generated/rbac-v1'
-import type { KubeObject } from '../../../api/object'
+} from '#engine/api/generated/admissionregistration-v1'
+import type { Role, RoleBinding } from '#engine/api/generated/rbac-v1'
+import type { KubeObject } from '#engine/api/object'
 import { formatCount } from '../../base/words'
 
 /** The number of names that a summary lists. */

@@ -1,7 +1,7 @@
-import type { LabelSelector, OwnerReference } from '../../../api/generated/meta-v1'
-import { formatRequirements, selectorRequirements } from '../../../api/machinery/selectors'
-import { controllerOf, type KubeObject } from '../../../api/object'
-import { groupBy } from '../../../std/group-by'
+import type { LabelSelector, OwnerReference } from '#engine/api/generated/meta-v1'
+import { formatRequirements, selectorRequirements } from '#engine/api/machinery/selectors'
+import { controllerOf, type KubeObject } from '#engine/api/object'
+import { groupBy } from '#engine/std/group-by'
 import { customKindFor, pathOfReference } from '../../session/objects/object-path'
 
 /**

@@ -1,1 +1,1 @@
-export { isSystemNamespace } from '../../../lab/spec/system-namespaces'
+export { isSystemNamespace } from '#engine/lab/spec/system-namespaces'

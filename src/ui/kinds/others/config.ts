@@ -1,8 +1,8 @@
 // Status summaries for ConfigMaps and Secrets.
-import type { ConfigMap, Pod, Secret } from '../../../api/generated/core-v1'
-import { podReferences } from '../../../api/machinery/pod-references'
-import type { KubeObject } from '../../../api/object'
-import { isListedSecret, redactedValue } from '../../../lab/host/attachment'
+import type { ConfigMap, Pod, Secret } from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
+import { podReferences } from '#engine/api/workloads/pod-references'
+import { isListedSecret, redactedValue } from '#engine/lab/host/attachment'
 import { formatCount } from '../../base/words'
 import { pluralOf } from '../../session/objects/object-path'
 import type { Kind, RelatedObjects, Status } from '../kind'

@@ -1,4 +1,4 @@
-import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
+import type { CustomResourceDefinition } from '#engine/api/generated/apiextensions-v1'
 import type { Kind } from '../kind'
 import { conditionOf, trueCondition, withReason } from '../objects/conditions'
 

@@ -1,4 +1,4 @@
-import type { Event } from '../../../api/generated/core-v1'
+import type { Event } from '#engine/api/generated/core-v1'
 import { clockText, microsOf } from '../../base/time'
 import { pathOfReference, subjectOfPath } from '../../session/objects/object-path'
 import type { Kind } from '../kind'

@@ -1,4 +1,4 @@
-import type { Lease } from '../../../api/generated/coordination-v1'
+import type { Lease } from '#engine/api/generated/coordination-v1'
 import { clockText, durationText, microsOf } from '../../base/time'
 import type { Detail, Kind, RelatedObjects, Status } from '../kind'
 import { leaseMachine } from '../machine/lease-holder'

@@ -1,4 +1,4 @@
-import type { Namespace } from '../../../api/generated/core-v1'
+import type { Namespace } from '#engine/api/generated/core-v1'
 import type { Kind } from '../kind'
 import { trueCondition } from '../objects/conditions'
 

@@ -1,8 +1,8 @@
 // Recognizes the objects that open the close-up of a user's own controller.
-import type { KubeObject } from '../../../api/object'
-import { templateOf } from '../../../explain/references/pod-template'
-import { controllerImage } from '../../../lab/inspections/scripts'
-import type { CloseUp, ObjectsTarget } from '../../../lab/lessons/stage-direction'
+import type { KubeObject } from '#engine/api/object'
+import { templateOf } from '#engine/explain/references/pod-template'
+import { controllerImage } from '#engine/lab/inspections/scripts'
+import type { CloseUp, ObjectsTarget } from '#engine/lab/lessons/stage-direction'
 import { customKindFor } from '../../session/objects/object-path'
 
 /** A ReplicaSet doesn't count, so that it still opens the controllers that keep the script running. */

@@ -1,5 +1,5 @@
-import type { Pod } from '../../../api/generated/core-v1'
-import { readyCondition } from '../../../api/machinery/conditions'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { readyCondition } from '#engine/api/machinery/conditions'
 import { containerViews } from './container-view'
 import { BY_SEVERITY, podView } from './state'
 

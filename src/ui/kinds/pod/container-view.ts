@@ -1,6 +1,6 @@
-import type { Container, ContainerStatus, Pod } from '../../../api/generated/core-v1'
-import { crashLoopExit } from '../../../api/machinery/container-restart'
-import { registryTrouble } from '../../../lab/commands/registries'
+import type { Container, ContainerStatus, Pod } from '#engine/api/generated/core-v1'
+import { crashLoopExit } from '#engine/api/workloads/container-restart'
+import { registryTrouble } from '#engine/lab/commands/registries'
 import type { Tone } from '../kind'
 
 /** The display state of one container of a pod. */

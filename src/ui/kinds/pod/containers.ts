@@ -1,4 +1,4 @@
-import type { Pod } from '../../../api/generated/core-v1'
+import type { Pod } from '#engine/api/generated/core-v1'
 
 /**
  * Returns whether the named container is a sidecar: an init container with `restartPolicy: Always`.

@@ -1,5 +1,5 @@
 // Adds what only the simulator knows about a pod to its view.
-import type { PodFacts } from '../../../lab/state'
+import type { PodFacts } from '#engine/lab/state'
 import { formatCount } from '../../base/words'
 import { perSession } from '../../session/owners/stores'
 import { derive } from '../../session/sources/derive'

@@ -1,10 +1,10 @@
 // Marks the pods that are new or have been replaced. The marks follow from the pods' timestamps and
 // the cluster's time, so a paused or recorded moment has them too.
 
-import type { Pod } from '../../../api/generated/core-v1'
-import { isPodTerminal } from '../../../api/machinery/pod-phase'
-import { controllerOf, keyOf } from '../../../api/object'
-import { groupBy } from '../../../std/group-by'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { controllerOf, keyOf } from '#engine/api/object'
+import { isPodTerminal } from '#engine/api/workloads/pod-phase'
+import { groupBy } from '#engine/std/group-by'
 import { firstPictureTime } from '../../session/moments/built-moments'
 import { perSession } from '../../session/owners/stores'
 import { derive, deriveAsIs } from '../../session/sources/derive'

@@ -1,6 +1,6 @@
-import type { Pod } from '../../../api/generated/core-v1'
-import type { PodInspection } from '../../../lab/inspections/inspection'
-import type { MachineState } from '../../../lab/state'
+import type { Pod } from '#engine/api/generated/core-v1'
+import type { PodInspection } from '#engine/lab/inspections/inspection'
+import type { MachineState } from '#engine/lab/state'
 import type { Mismatch } from '../kind'
 import { podView } from './state'
 

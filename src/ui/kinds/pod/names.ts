@@ -1,10 +1,10 @@
-import type { Pod } from '../../../api/generated/core-v1'
+import type { Pod } from '#engine/api/generated/core-v1'
 import {
   imagesOf,
   shortenPodNames,
   shortImage,
   workloadNameOf,
-} from '../../../lab/explanations/pod-names'
+} from '#engine/lab/explanations/pod-names'
 
 export { imagesOf, workloadNameOf }
 

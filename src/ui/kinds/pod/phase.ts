@@ -1,5 +1,5 @@
-import type { Pod } from '../../../api/generated/core-v1'
-import { isReady } from '../../../api/machinery/conditions'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { isReady } from '#engine/api/machinery/conditions'
 
 /** Returns whether a pod is in the Running phase. */
 export function isRunning({ status }: Pod): boolean {

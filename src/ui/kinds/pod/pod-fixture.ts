@@ -1,4 +1,4 @@
-import type { Pod } from '../../../api/generated/core-v1'
+import type { Pod } from '#engine/api/generated/core-v1'
 
 /** The events of a pod's life, in seconds. */
 export interface Life {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Node, Pod } from '../../../api/generated/core-v1'
-import type { SchedulingDecision } from '../../../lab/inspections/inspection'
+import type { Node, Pod } from '#engine/api/generated/core-v1'
+import type { SchedulingDecision } from '#engine/lab/inspections/inspection'
 import { podRequests } from '../machine/capacity'
 import { decisionSentence, neededChanges } from './scheduling'
 

@@ -1,10 +1,10 @@
 // Puts the scheduler's decision into words, with what would have to change on each node that it
 // rejected. The diagnosis names only one cause for the pod.
-import type { Node, Pod } from '../../../api/generated/core-v1'
-import { requestsOf, roomOn, takenPorts, totalRequests } from '../../../api/machinery/node-room'
-import { isPodTerminal } from '../../../api/machinery/pod-phase'
-import { taintText, untoleratedTaints } from '../../../api/machinery/toleration'
-import type { SchedulingDecision } from '../../../lab/inspections/inspection'
+import type { Node, Pod } from '#engine/api/generated/core-v1'
+import { requestsOf, roomOn, takenPorts, totalRequests } from '#engine/api/workloads/node-room'
+import { isPodTerminal } from '#engine/api/workloads/pod-phase'
+import { taintText, untoleratedTaints } from '#engine/api/workloads/toleration'
+import type { SchedulingDecision } from '#engine/lab/inspections/inspection'
 import { formatList } from '../../base/words'
 import { amountText } from '../machine/allocation'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Pod } from '../../../api/generated/core-v1'
+import type { Pod } from '#engine/api/generated/core-v1'
 import { nameParts, shortImages } from './names'
 import { podView } from './state'
 import { waitingReasons } from './waiting'

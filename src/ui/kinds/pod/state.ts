@@ -1,7 +1,7 @@
-import type { ContainerStatus, Pod } from '../../../api/generated/core-v1'
-import { readyCondition } from '../../../api/machinery/conditions'
-import { crashLoopExit } from '../../../api/machinery/container-restart'
-import type { StorageWait } from '../../../explain/storage/storage-objects'
+import type { ContainerStatus, Pod } from '#engine/api/generated/core-v1'
+import { readyCondition } from '#engine/api/machinery/conditions'
+import { crashLoopExit } from '#engine/api/workloads/container-restart'
+import type { StorageWait } from '#engine/explain/storage/storage-objects'
 import { isSidecar, readyContainers, restartsOf } from './containers'
 
 /** The display states of a pod. `marks/looks.ts` gives each its look. */

@@ -1,6 +1,6 @@
-import type { Pod } from '../../../api/generated/core-v1'
-import { keyOf } from '../../../api/object'
-import { readVerdict } from '../../../explain/diagnosis/pods/scheduler-verdict'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { keyOf } from '#engine/api/object'
+import { readVerdict } from '#engine/explain/diagnosis/pods/scheduler-verdict'
 import { podView } from './state'
 
 interface WaitingReasons {

@@ -1,5 +1,5 @@
-import type { EndpointSlice } from '../../../api/generated/discovery-v1'
-import { serviceNameLabel } from '../../../api/machinery/endpoint-slice'
+import type { EndpointSlice } from '#engine/api/generated/discovery-v1'
+import { serviceNameLabel } from '#engine/api/networking/endpoint-slice'
 import { formatCount, pluralize } from '../../base/words'
 import type { Detail, Kind } from '../kind'
 

@@ -1,6 +1,6 @@
-import type { Service } from '../../../api/generated/core-v1'
-import type { EndpointSlice } from '../../../api/generated/discovery-v1'
-import { serviceNameLabel } from '../../../api/machinery/endpoint-slice'
+import type { Service } from '#engine/api/generated/core-v1'
+import type { EndpointSlice } from '#engine/api/generated/discovery-v1'
+import { serviceNameLabel } from '#engine/api/networking/endpoint-slice'
 
 export interface ServiceEndpoint {
   /** The endpoint's pod, as `namespace/name`. Empty if the endpoint doesn't refer to a pod. */

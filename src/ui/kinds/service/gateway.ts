@@ -1,6 +1,6 @@
 // Status summaries for the Gateway API: GatewayClass, Gateway, HTTPRoute and GRPCRoute.
-import type { Gateway, GatewayClass, GRPCRoute, HTTPRoute } from '../../../api/generated/gateway-v1'
-import { gatewayAddresses, routeServices } from '../../../lab/entrances/addresses'
+import type { Gateway, GatewayClass, GRPCRoute, HTTPRoute } from '#engine/api/generated/gateway-v1'
+import { gatewayAddresses, routeServices } from '#engine/lab/entrances/addresses'
 import { formatCount, formatList } from '../../base/words'
 import { pathOfReference, subjectOfPath } from '../../session/objects/object-path'
 import type { Detail, Kind, Status } from '../kind'

@@ -1,5 +1,5 @@
-import type { Ingress, IngressBackend, IngressClass } from '../../../api/generated/networking-v1'
-import { ingressAddresses, ingressServices } from '../../../lab/entrances/addresses'
+import type { Ingress, IngressBackend, IngressClass } from '#engine/api/generated/networking-v1'
+import { ingressAddresses, ingressServices } from '#engine/lab/entrances/addresses'
 import { formatCount, formatList } from '../../base/words'
 import { pathOfReference, subjectOfPath } from '../../session/objects/object-path'
 import type { Detail, Kind, RelatedObjects, Status } from '../kind'

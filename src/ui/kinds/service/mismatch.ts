@@ -1,4 +1,4 @@
-import type { MachineState } from '../../../lab/state'
+import type { MachineState } from '#engine/lab/state'
 import { formatCount, pluralize } from '../../base/words'
 import type { Mismatch } from '../kind'
 import { reachOf } from '../machine/reach'

@@ -2,9 +2,9 @@ import type {
   NetworkPolicy,
   NetworkPolicyPeer,
   NetworkPolicyPort,
-} from '../../../api/generated/networking-v1'
-import { matchesLabels, selectorRequirements } from '../../../api/machinery/selectors'
-import { selectorText } from '../../../api/tables/column'
+} from '#engine/api/generated/networking-v1'
+import { matchesLabels, selectorRequirements } from '#engine/api/machinery/selectors'
+import { selectorText } from '#engine/api/tables/column'
 import { formatCount, formatList, pluralize } from '../../base/words'
 import type { Detail, Kind } from '../kind'
 

@@ -1,4 +1,4 @@
-import type { ClusterSpec } from '../../../lab/spec/spec'
+import type { ClusterSpec } from '#engine/lab/spec/spec'
 import type { Session } from '../../session/owners/session'
 
 /** What assigns addresses to load balancers. The user can install MetalLB after the cluster's start. */

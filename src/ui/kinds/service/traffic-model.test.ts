@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Pod, Service } from '../../../api/generated/core-v1'
+import type { Pod, Service } from '#engine/api/generated/core-v1'
 import { machine } from '../machine/lab-fixture'
 import { type TrafficInput, trafficService } from './traffic-model'
 

@@ -1,11 +1,11 @@
 // A Service's endpoints and whether requests can reach them, for the inspector of a wire.
 
-import type { Pod, Service } from '../../../api/generated/core-v1'
-import { selectorTerms, serviceSelects } from '../../../api/machinery/service-selector'
-import { keyOf, type ResourceRef } from '../../../api/object'
-import { ENDPOINTSLICES, PODS } from '../../../api/resources'
-import { balancerAddresses } from '../../../lab/entrances/addresses'
-import type { MachineState } from '../../../lab/state'
+import type { Pod, Service } from '#engine/api/generated/core-v1'
+import { selectorTerms, serviceSelects } from '#engine/api/networking/service-selector'
+import { keyOf, type ResourceRef } from '#engine/api/object'
+import { ENDPOINTSLICES, PODS } from '#engine/api/resources'
+import { balancerAddresses } from '#engine/lab/entrances/addresses'
+import type { MachineState } from '#engine/lab/state'
 import { reachOf } from '../machine/reach'
 import type { ServiceEndpoint } from './endpoints'
 

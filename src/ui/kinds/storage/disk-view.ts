@@ -1,10 +1,10 @@
 // Describes a claim together with its volume and attachments, which the stage draws as one disk.
 
-import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/generated/core-v1'
-import { compareQuantity, mustQuantity } from '../../../api/machinery/quantity'
-import { keyOf } from '../../../api/object'
-import { attachmentWait } from '../../../explain/storage/attachment-wait'
-import { claimWait } from '../../../explain/storage/claim-wait'
+import type { PersistentVolume, PersistentVolumeClaim } from '#engine/api/generated/core-v1'
+import { compareQuantity, mustQuantity } from '#engine/api/machinery/quantity'
+import { keyOf } from '#engine/api/object'
+import { attachmentWait } from '#engine/explain/storage/attachment-wait'
+import { claimWait } from '#engine/explain/storage/claim-wait'
 import {
   allowsManyNodes,
   needsAttachment,
@@ -12,7 +12,7 @@ import {
   podsText,
   type StorageObjects,
   type StorageWait,
-} from '../../../explain/storage/storage-objects'
+} from '#engine/explain/storage/storage-objects'
 import { formatCount } from '../../base/words'
 import type { Tone } from '../kind'
 import { trueCondition } from '../objects/conditions'

@@ -1,13 +1,13 @@
 // The session's disks, the pods that wait for them, and their timers.
-import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/generated/core-v1'
-import type { KubeObject } from '../../../api/object'
-import { maxWaitForUnmountSeconds } from '../../../api/storage/attachments'
+import type { PersistentVolume, PersistentVolumeClaim } from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
+import { maxWaitForUnmountSeconds } from '#engine/api/storage/attachments'
 import {
   claimOfVolume,
   type StorageObjects,
   type StorageWait,
-} from '../../../explain/storage/storage-objects'
-import { volumeWait } from '../../../explain/storage/volume-wait'
+} from '#engine/explain/storage/storage-objects'
+import { volumeWait } from '#engine/explain/storage/volume-wait'
 import { SECOND } from '../../base/time'
 import { pathOf, subjectOfPath } from '../../session/objects/object-path'
 import type { Session } from '../../session/owners/session'

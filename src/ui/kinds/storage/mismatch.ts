@@ -1,4 +1,4 @@
-import type { DiskState, LabState } from '../../../lab/state'
+import type { DiskState, LabState } from '#engine/lab/state'
 import type { Mismatch } from '../kind'
 import { machinesByName } from '../machine/lookup'
 import type { Disk } from './disks'

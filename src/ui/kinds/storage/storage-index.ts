@@ -1,9 +1,8 @@
 // The page's tables as `StorageObjects`, with the indexes that the lookups need.
 
-import type { Pod } from '../../../api/generated/core-v1'
-import { isReady } from '../../../api/machinery/conditions'
-import { isPodTerminal } from '../../../api/machinery/pod-phase'
-import { keyOf } from '../../../api/object'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { isReady } from '#engine/api/machinery/conditions'
+import { keyOf } from '#engine/api/object'
 import {
   CSIDRIVERS,
   PERSISTENTVOLUMECLAIMS,
@@ -11,12 +10,13 @@ import {
   PODS,
   STORAGECLASSES,
   VOLUMEATTACHMENTS,
-} from '../../../api/resources'
-import { forcedDetachTime } from '../../../api/storage/attachments'
-import { claimKeysOf } from '../../../api/storage/claims'
-import { provisionerOf } from '../../../api/storage/local-provisioners'
-import type { StorageObjects } from '../../../explain/storage/storage-objects'
-import { driverWorkloads, storageDriverOf } from '../../../lab/spec/storage-driver'
+} from '#engine/api/resources'
+import { forcedDetachTime } from '#engine/api/storage/attachments'
+import { claimKeysOf } from '#engine/api/storage/claims'
+import { provisionerOf } from '#engine/api/storage/local-provisioners'
+import { isPodTerminal } from '#engine/api/workloads/pod-phase'
+import type { StorageObjects } from '#engine/explain/storage/storage-objects'
+import { driverWorkloads, storageDriverOf } from '#engine/lab/spec/storage-driver'
 import { supports } from '../../session/capabilities'
 import type { ObjectTable } from '../../session/objects/table'
 import type { Session } from '../../session/owners/session'

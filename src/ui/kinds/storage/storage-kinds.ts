@@ -1,15 +1,10 @@
 // The Kinds of claims, volumes, StorageClasses and VolumeAttachments.
-import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/generated/core-v1'
-import type { StorageClass, VolumeAttachment } from '../../../api/generated/storage-v1'
-import { keyOf } from '../../../api/object'
-import {
-  claimKeysOf,
-  classNameOf,
-  isDefaultClass,
-  noProvisioner,
-} from '../../../api/storage/claims'
-import { attachmentWait } from '../../../explain/storage/attachment-wait'
-import { claimOfVolume, type StorageObjects } from '../../../explain/storage/storage-objects'
+import type { PersistentVolume, PersistentVolumeClaim } from '#engine/api/generated/core-v1'
+import type { StorageClass, VolumeAttachment } from '#engine/api/generated/storage-v1'
+import { keyOf } from '#engine/api/object'
+import { claimKeysOf, classNameOf, isDefaultClass, noProvisioner } from '#engine/api/storage/claims'
+import { attachmentWait } from '#engine/explain/storage/attachment-wait'
+import { claimOfVolume, type StorageObjects } from '#engine/explain/storage/storage-objects'
 import { pathOfReference, subjectOfPath } from '../../session/objects/object-path'
 import { equalityRow, limitRow } from '../cluster/comparison'
 import type { Detail, Kind } from '../kind'

@@ -1,3 +1,3 @@
-import type { PersistentVolume } from '../../../api/generated/core-v1'
+import type { PersistentVolume } from '#engine/api/generated/core-v1'
 
 export const volumePhase = ({ status }: PersistentVolume): string => status?.phase ?? 'Pending'

@@ -1,10 +1,10 @@
 // Finds the streams whose address no Service, Ingress or Gateway has any more. A deleted object has
 // no entry in the diagnosis.
-import type { Service } from '../../../api/generated/core-v1'
-import { keyOf } from '../../../api/object'
-import { anyWorker } from '../../../lab/commands/commands'
-import { balancerAddresses } from '../../../lab/entrances/addresses'
-import type { EntryPoint } from '../../../lab/entrances/entry-points'
+import type { Service } from '#engine/api/generated/core-v1'
+import { keyOf } from '#engine/api/object'
+import { anyWorker } from '#engine/lab/commands/commands'
+import { balancerAddresses } from '#engine/lab/entrances/addresses'
+import type { EntryPoint } from '#engine/lab/entrances/entry-points'
 import { perSession } from '../../session/owners/stores'
 import { derive } from '../../session/sources/derive'
 import { viewsOf } from '../cluster/views'

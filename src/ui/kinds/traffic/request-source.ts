@@ -1,7 +1,7 @@
-import type { Pod } from '../../../api/generated/core-v1'
-import { isReady } from '../../../api/machinery/conditions'
-import { keyOf } from '../../../api/object'
-import { isSystemNamespace } from '../../../lab/spec/system-namespaces'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { isReady } from '#engine/api/machinery/conditions'
+import { keyOf } from '#engine/api/object'
+import { isSystemNamespace } from '#engine/lab/spec/system-namespaces'
 import { isRunning } from '../pod/phase'
 
 /** The page's names for the lab's request sources that are neither a pod nor a machine. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Hop, NameHop } from '../../../lab/traffic/hops'
+import type { Hop, NameHop } from '#engine/lab/traffic/hops'
 import { stopsOf } from './stops'
 
 const hops: readonly Hop[] = [

@@ -1,4 +1,4 @@
-import { failedHopsOf, type Hop } from '../../../lab/traffic/hops'
+import { failedHopsOf, type Hop } from '#engine/lab/traffic/hops'
 import { pathOfReference, subjectOfPath } from '../../session/objects/object-path'
 import type { Subject } from '../../session/subject'
 import type { TraceStop } from '../../session/work/connection-test'

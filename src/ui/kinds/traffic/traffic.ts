@@ -1,7 +1,7 @@
 // Formats the traffic generator's statistics for display.
-import { splitKey } from '../../../api/object'
-import { slowVisitSeconds } from '../../../lab/commands/commands'
-import { recentSeconds, type TrafficState } from '../../../lab/state'
+import { splitKey } from '#engine/api/object'
+import { slowVisitSeconds } from '#engine/lab/commands/commands'
+import { recentSeconds, type TrafficState } from '#engine/lab/state'
 import { formatList } from '../../base/words'
 
 /**

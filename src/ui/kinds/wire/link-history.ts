@@ -1,4 +1,4 @@
-import type { LabState } from '../../../lab/state'
+import type { LabState } from '#engine/lab/state'
 import type { LabStore } from '../../session/engine/lab-store'
 
 type History = Map<string, { readonly state: string; readonly since: number }>

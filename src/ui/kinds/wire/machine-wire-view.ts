@@ -1,5 +1,5 @@
-import { apiEndpointOf } from '../../../lab/machine-roles'
-import type { LabState, LinkState, MachineState } from '../../../lab/state'
+import { apiEndpointOf } from '#engine/lab/machine-roles'
+import type { LabState, LinkState, MachineState } from '#engine/lab/state'
 import { clockText } from '../../base/time'
 import type { Session } from '../../session/owners/session'
 import { linkFaultSince } from './link-history'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Service } from '../../../api/generated/core-v1'
+import type { Service } from '#engine/api/generated/core-v1'
 import { sessionFixture } from '../../session/owners/session-fixture'
 import { cut, lab, machine } from '../machine/lab-fixture'
 import { trafficService } from '../service/traffic-model'

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { type KubeObject, keyOf } from '../../../api/object'
+import { type KubeObject, keyOf } from '#engine/api/object'
 import { subjectOf } from '../../session/objects/object-path'
 import { useSession } from '../../session/owners/contexts'
 import type { Session } from '../../session/owners/session'

@@ -1,5 +1,5 @@
-import type { Pod } from '../../../api/generated/core-v1'
-import { fieldOf } from '../../../std/plain-object'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { fieldOf } from '#engine/std/plain-object'
 import type { Effect, Update } from './workload-effects'
 
 /** What a changed key of a ConfigMap or Secret does to running pods. Undefined if none uses it. */

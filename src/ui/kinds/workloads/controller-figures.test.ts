@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import type { KubeObject } from '../../../api/object'
-import type { ControllerPart } from '../../../lab/lessons/mark'
-import type { LabState } from '../../../lab/state'
+import type { KubeObject } from '#engine/api/object'
+import type { ControllerPart } from '#engine/lab/lessons/mark'
+import type { LabState } from '#engine/lab/state'
 import { controllerFigure } from './controller-figures'
 
 const lab = { time: 20e6, epochMs: Date.UTC(2026, 0, 1) } as LabState

@@ -1,7 +1,7 @@
 // The numbers with which a user scales a workload.
 
-import type { Deployment } from '../../../api/generated/apps-v1'
-import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
+import type { Deployment } from '#engine/api/generated/apps-v1'
+import { controllerOf, type KubeObject, keyOf } from '#engine/api/object'
 import type { ClusterTables } from '../../session/objects/cluster-store'
 import { partsOfPath, pathOfSubject } from '../../session/objects/object-path'
 import { sessionStore } from '../../session/owners/stores'

@@ -1,8 +1,8 @@
-import { parseSchedule } from '../../../api/cron/cron-schedule'
-import { type TimeZone, UTC } from '../../../api/cron/time-zone'
-import type { CronJob } from '../../../api/generated/batch-v1'
-import { CRONJOBS } from '../../../api/resources'
-import type { LabState } from '../../../lab/state'
+import { parseSchedule } from '#engine/api/cron/cron-schedule'
+import { type TimeZone, UTC } from '#engine/api/cron/time-zone'
+import type { CronJob } from '#engine/api/generated/batch-v1'
+import { CRONJOBS } from '#engine/api/resources'
+import type { LabState } from '#engine/lab/state'
 import { clockText, microsOf } from '../../base/time'
 import { formatCount } from '../../base/words'
 import type { Kind, LabTimer, RelatedObjects, Status } from '../kind'
@@ -74,7 +74,7 @@ function dueOf(object: CronJob, zone: TimeZone, now: number): number | undefined
   return due
 }
 
-let zones: typeof import('../../../api/cron/time-zones') | undefined
+let zones: typeof import('#engine/api/cron/time-zones') | undefined
 
 /**
  * Resolves a time zone name. The time zone database is loaded lazily, so zones other than UTC are
@@ -83,7 +83,7 @@ let zones: typeof import('../../../api/cron/time-zones') | undefined
 function zoneOf(name = 'UTC'): TimeZone | undefined {
   if (name === 'UTC' || name === 'Etc/UTC') return UTC
   if (!zones) {
-    void import('../../../api/cron/time-zones').then((module) => {
+    void import('#engine/api/cron/time-zones').then((module) => {
       zones = module
     })
   }

@@ -1,4 +1,4 @@
-import type { DaemonSet } from '../../../api/generated/apps-v1'
+import type { DaemonSet } from '#engine/api/generated/apps-v1'
 import { formatCount, pluralize } from '../../base/words'
 import { equalityRow } from '../cluster/comparison'
 import type { Kind, Status } from '../kind'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Deployment, ReplicaSet } from '../../../api/generated/apps-v1'
-import type { KubeObject } from '../../../api/object'
+import type { Deployment, ReplicaSet } from '#engine/api/generated/apps-v1'
+import type { KubeObject } from '#engine/api/object'
 import type { RelatedObjects } from '../kind'
 import { deployment as kind } from './deployment'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Service } from '../../../api/generated/core-v1'
+import type { Service } from '#engine/api/generated/core-v1'
 import { assignHues, type HueWorkload } from './hues'
 
 function workload(name: string, more: Partial<HueWorkload> = {}): HueWorkload {

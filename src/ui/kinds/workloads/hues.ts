@@ -1,12 +1,12 @@
 // The hue that a workload shares with its pods, its Services and their wires. `data-hue` on an
 // element sets `--hue` and `--hue-soft`; a canvas uses `hueColors`.
 import { useSyncExternalStore } from 'react'
-import type { ReplicaSet } from '../../../api/generated/apps-v1'
-import type { Pod, Service } from '../../../api/generated/core-v1'
-import type { Labels } from '../../../api/machinery/selectors'
-import { serviceSelects } from '../../../api/machinery/service-selector'
-import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
-import { fnv1a32 } from '../../../std/hash'
+import type { ReplicaSet } from '#engine/api/generated/apps-v1'
+import type { Pod, Service } from '#engine/api/generated/core-v1'
+import type { Labels } from '#engine/api/machinery/selectors'
+import { serviceSelects } from '#engine/api/networking/service-selector'
+import { controllerOf, type KubeObject, keyOf } from '#engine/api/object'
+import { fnv1a32 } from '#engine/std/hash'
 import type { ClusterTables } from '../../session/objects/cluster-store'
 import { useSession } from '../../session/owners/contexts'
 import { perSession } from '../../session/owners/stores'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import type { Job } from '../../../api/generated/batch-v1'
-import { jobCountsOf } from '../../../explain/results/job-tries'
-import type { LabState } from '../../../lab/state'
+import type { Job } from '#engine/api/generated/batch-v1'
+import { jobCountsOf } from '#engine/explain/results/job-tries'
+import type { LabState } from '#engine/lab/state'
 import { job } from './job'
 import { jobFigure } from './job-figures'
 

@@ -1,4 +1,4 @@
-import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
+import type { PodDisruptionBudget } from '#engine/api/generated/policy-v1'
 import { formatCount, pluralize } from '../../base/words'
 import { limitRow } from '../cluster/comparison'
 import type { Kind, Status } from '../kind'

@@ -1,5 +1,5 @@
 // The `progress` of the kinds that have `spec.replicas`.
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 
 interface Replicated extends KubeObject {
   readonly spec?: { readonly replicas?: number }

@@ -1,5 +1,5 @@
-import type { ReplicaSet } from '../../../api/generated/apps-v1'
-import { controllerOf, type KubeObject } from '../../../api/object'
+import type { ReplicaSet } from '#engine/api/generated/apps-v1'
+import { controllerOf, type KubeObject } from '#engine/api/object'
 
 const REVISION = 'deployment.kubernetes.io/revision'
 

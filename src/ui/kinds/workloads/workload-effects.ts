@@ -1,13 +1,13 @@
 // What a workload's controller does to its pods after an update.
-import type { DaemonSet, Deployment, StatefulSet } from '../../../api/generated/apps-v1'
-import type { Pod, PodTemplateSpec } from '../../../api/generated/core-v1'
-import { isReady } from '../../../api/machinery/conditions'
-import { isPodActive } from '../../../api/machinery/pod-phase'
-import { semanticEqual } from '../../../api/machinery/semantic-equal'
-import { controllerOf, type KubeObject } from '../../../api/object'
-import type { ApplyEffect } from '../../../lab/explanations/apply-effect'
-import { formatCount } from '../../../lab/explanations/words'
-import { fieldOf, withField } from '../../../std/plain-object'
+import type { DaemonSet, Deployment, StatefulSet } from '#engine/api/generated/apps-v1'
+import type { Pod, PodTemplateSpec } from '#engine/api/generated/core-v1'
+import { isReady } from '#engine/api/machinery/conditions'
+import { semanticEqual } from '#engine/api/machinery/semantic-equal'
+import { controllerOf, type KubeObject } from '#engine/api/object'
+import { isPodActive } from '#engine/api/workloads/pod-phase'
+import type { ApplyEffect } from '#engine/lab/explanations/apply-effect'
+import { formatCount } from '#engine/lab/explanations/words'
+import { fieldOf, withField } from '#engine/std/plain-object'
 import type { ClusterTables } from '../../session/objects/cluster-store'
 
 export type Effect = Omit<ApplyEffect, 'path'>

@@ -1,6 +1,6 @@
 // Counts a student's attempts at an exam, under the rules of a class or a link.
-import type { AttemptReport } from '../../../lessons/exam/attempt'
-import { type ClassRules, exclusionOf } from '../../../lessons/exam/class-rules'
+import type { AttemptReport } from '#teaching/lessons/exam/attempt'
+import { type ClassRules, exclusionOf } from '#teaching/lessons/exam/class-rules'
 import { type Attempts, type LessonProgress, mergeAttempts } from '../progress-format'
 
 type Changes = Partial<LessonProgress>

@@ -1,6 +1,6 @@
 import { Timer, TriangleAlert } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { formatCount } from '../../../lab/explanations/words'
+import { formatCount } from '#engine/lab/explanations/words'
 import { Button } from '../../base/controls/button'
 import { setDialog } from '../../commands/dialog-state'
 import { NoticeText } from '../../commands/notice-line'

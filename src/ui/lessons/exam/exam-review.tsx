@@ -1,15 +1,15 @@
 import { ChevronDown, CircleCheck, CircleX, RotateCcw, TriangleAlert } from 'lucide-react'
-import type { TaskResult } from '../../../lab/lessons/lesson-step'
-import { hasReview } from '../../../lessons/exam/review'
+import type { TaskResult } from '#engine/lab/lessons/lesson-step'
+import { hasReview } from '#teaching/lessons/exam/review'
 import {
   formatScore,
   isFullScore,
   percentOf,
   scoreExam,
   scoreTask,
-} from '../../../lessons/exam/score'
-import type { Step } from '../../../lessons/format/lesson'
-import { withoutMoves } from '../../../lessons/format/moves'
+} from '#teaching/lessons/exam/score'
+import type { Step } from '#teaching/lessons/format/lesson'
+import { withoutMoves } from '#teaching/lessons/format/moves'
 import { Button } from '../../base/controls/button'
 import { studentScope } from '../../base/modes/class-mode'
 import { setDialog } from '../../commands/dialog-state'

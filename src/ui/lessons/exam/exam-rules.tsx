@@ -1,5 +1,5 @@
-import { durationText, formatCount } from '../../../lab/explanations/words'
-import { pointsOf } from '../../../lessons/exam/score'
+import { durationText, formatCount } from '#engine/lab/explanations/words'
+import { pointsOf } from '#teaching/lessons/exam/score'
 import { Button } from '../../base/controls/button'
 import { MenuButton } from '../../base/controls/menu-button'
 import { NoticeText } from '../../commands/notice-line'

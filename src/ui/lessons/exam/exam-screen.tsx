@@ -1,6 +1,6 @@
 import '../lesson-panel.css'
 import { type ReactNode, useEffect, useState } from 'react'
-import { finishExam } from '../../../lessons/play/exam'
+import { finishExam } from '#teaching/lessons/play/exam'
 import { setDialog } from '../../commands/dialog-state'
 import { shellStore } from '../../commands/shell/shell-state'
 import { usePage } from '../../session/owners/contexts'

@@ -1,6 +1,6 @@
 // An exam's desk and review, and the link that withholds the review.
 import { expect, it, vi } from 'vitest'
-import text from '../../../lessons/exam/testdata/sample.md?raw'
+import text from '../../../teaching/lessons/exam/testdata/sample.md?raw'
 import { renderPage } from '../../../testing/page/page'
 import { isSimulatedUrl } from '../../commands/browser/simulated-url'
 import { lessonStore } from '../../session/teaching/open-lesson'

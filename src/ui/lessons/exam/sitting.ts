@@ -1,11 +1,11 @@
 // The user's attempt at the open exam: its start, its end and its score.
 
-import { EXCLUSION_TEXTS, exclusionOf } from '../../../lessons/exam/class-rules'
-import { hasReview } from '../../../lessons/exam/review'
-import { percentOf, scoreExam } from '../../../lessons/exam/score'
-import type { Lesson } from '../../../lessons/format/lesson'
-import { revisionOf } from '../../../lessons/format/revision'
-import type { Result, SittingReport } from '../../../lessons/results/result-file'
+import { EXCLUSION_TEXTS, exclusionOf } from '#teaching/lessons/exam/class-rules'
+import { hasReview } from '#teaching/lessons/exam/review'
+import { percentOf, scoreExam } from '#teaching/lessons/exam/score'
+import type { Lesson } from '#teaching/lessons/format/lesson'
+import { revisionOf } from '#teaching/lessons/format/revision'
+import type { Result, SittingReport } from '#teaching/lessons/results/result-file'
 import type { Page } from '../../session/owners/page'
 import { deleteProofs, findProof, proofsOf, putProof } from '../../session/runs/proofs'
 import type { LessonSource, OpenLesson } from '../../session/teaching/open-lesson'

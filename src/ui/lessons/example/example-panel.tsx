@@ -1,7 +1,7 @@
 import './example.css'
 import { ChevronLeft } from 'lucide-react'
 import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef } from 'react'
-import { findLesson } from '../../../lessons/catalog'
+import { findLesson } from '#teaching/lessons/catalog'
 import { Button } from '../../base/controls/button'
 import { IconButton } from '../../base/controls/icon-button'
 import { leaveExample } from '../../session/teaching/open-example'

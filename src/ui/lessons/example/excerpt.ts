@@ -1,9 +1,9 @@
 // Reads the files of an example's step into rows, each with its parents in the YAML.
-import { findLine } from '../../../lab/lessons/shown-line'
-import type { ShownLine } from '../../../lab/lessons/stage-direction'
-import type { FileChange, Lesson, LessonFile } from '../../../lessons/format/lesson'
-import { filesOf } from '../../../lessons/format/moves'
-import { originOf } from '../../../lessons/play/start'
+import { findLine } from '#engine/lab/lessons/shown-line'
+import type { ShownLine } from '#engine/lab/lessons/stage-direction'
+import type { FileChange, Lesson, LessonFile } from '#teaching/lessons/format/lesson'
+import { filesOf } from '#teaching/lessons/format/moves'
+import { originOf } from '#teaching/lessons/play/start'
 
 interface FileLine {
   readonly file: string

@@ -1,8 +1,9 @@
 // Boots a lesson link's cluster before the page's code and the lesson parser have loaded.
-import { type EngineClient, startEngine } from '../../../hosts/engine/client'
-import { lessonSpecOf, presets } from '../../../lab/spec/presets'
-import { type ClusterSpec, defaultSpec } from '../../../lab/spec/spec'
-import { jsonEqual } from '../../../std/json-equal'
+
+import { lessonSpecOf, presets } from '#engine/lab/spec/presets'
+import { type ClusterSpec, defaultSpec } from '#engine/lab/spec/spec'
+import { jsonEqual } from '#engine/std/json-equal'
+import { type EngineClient, startEngine } from '#hosts/worker/client'
 import { decodeLessonHash } from './lesson-link'
 
 interface Options {

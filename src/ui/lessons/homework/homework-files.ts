@@ -1,8 +1,8 @@
 // Opens the lessons, results and progress that the user drops on the page or picks.
 
-import { lessonLengthMax } from '../../../lessons/format/limits'
-import { parseLesson } from '../../../lessons/format/parse-lesson'
-import { encodingWarning } from '../../../std/decode-text'
+import { encodingWarning } from '#engine/std/decode-text'
+import { lessonLengthMax } from '#teaching/lessons/format/limits'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
 import { type ChosenFile, readTextFile, unreadableText } from '../../base/sharing/text-file'
 import type { Page } from '../../session/owners/page'
 import { waitFor } from '../../session/sources/wait-for'

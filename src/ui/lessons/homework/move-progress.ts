@@ -1,7 +1,7 @@
 // Saves the progress in all lessons to a file, and merges such a file into this browser's progress.
-import type { RunFile } from '../../../lab/runs/run-file'
-import { blankUnreadTexts } from '../../../lab/runs/unread-texts'
-import { findLesson } from '../../../lessons/catalog'
+import type { RunFile } from '#engine/lab/runs/run-file'
+import { blankUnreadTexts } from '#engine/lab/runs/unread-texts'
+import { findLesson } from '#teaching/lessons/catalog'
 import { holdProgress, PROGRESS_BYTES_MAX } from '../../base/modes/carried-progress'
 import { findMembership, isSameName, writeMembership } from '../../base/modes/class-members'
 import { randomUuid } from '../../base/random-uuid'

@@ -1,4 +1,4 @@
-import { type CatalogLesson, findLesson } from '../../../lessons/catalog'
+import { type CatalogLesson, findLesson } from '#teaching/lessons/catalog'
 import type { Page } from '../../session/owners/page'
 import { openLesson } from '../opening'
 import { OpeningTask } from '../switch-run'

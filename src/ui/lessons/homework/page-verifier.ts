@@ -1,6 +1,6 @@
-import { startEngine } from '../../../hosts/engine/client'
-import type { Lesson } from '../../../lessons/format/lesson'
-import type { Verifier } from '../../../lessons/results/verifier'
+import { startEngine } from '#hosts/worker/client'
+import type { Lesson } from '#teaching/lessons/format/lesson'
+import type { Verifier } from '#teaching/lessons/results/verifier'
 import { ENGINE_VERSION } from '../../session/runs/tab-run'
 
 /** A verifier that runs each cluster in a Web Worker of its own. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Input } from '../../../lab/runs/run'
-import { defaultSpec } from '../../../lab/spec/spec'
+import type { Input } from '#engine/lab/runs/run'
+import { defaultSpec } from '#engine/lab/spec/spec'
 import { noLessonProgress, noStepProgress } from '../progress-format'
 import { type Attempt, isAhead, mergeSteps, parseProgressFile } from './progress-file'
 

@@ -1,8 +1,9 @@
 // The file that moves progress to another computer. `docs/develop/stored-formats.md` describes it.
-import { type Membership, parseMembership } from '../../../class/membership'
-import { parseRunValue, type RunFile, serializeRun } from '../../../lab/runs/run-file'
-import { variantOf } from '../../../lessons/format/variant-number'
-import { stepsBegunIn } from '../../../lessons/results/run-steps'
+
+import { parseRunValue, type RunFile, serializeRun } from '#engine/lab/runs/run-file'
+import { variantOf } from '#teaching/lessons/format/variant-number'
+import { stepsBegunIn } from '#teaching/lessons/results/run-steps'
+import { type Membership, parseMembership } from '#teaching/live-class/membership'
 import type { Proof } from '../../session/runs/proofs'
 import {
   countOf,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { hasReview } from '../../../lessons/exam/review'
-import { parseLesson } from '../../../lessons/format/parse-lesson'
-import { revisionOf } from '../../../lessons/format/revision'
+import { hasReview } from '#teaching/lessons/exam/review'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
+import { revisionOf } from '#teaching/lessons/format/revision'
 import { encodeLessonHash } from './lesson-link'
 import { resolveLessonLink } from './resolve-link'
 

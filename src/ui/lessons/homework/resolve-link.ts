@@ -1,5 +1,5 @@
-import { parseLesson } from '../../../lessons/format/parse-lesson'
-import { textForStudents } from '../../../lessons/format/without-solutions'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
+import { textForStudents } from '#teaching/lessons/format/without-solutions'
 import { formatCount } from '../../base/words'
 import type { LessonSource } from '../../session/teaching/open-lesson'
 import { loadBuiltInLesson, ownLesson } from '../sources'

@@ -1,6 +1,6 @@
 import { Download } from 'lucide-react'
 import { useMemo } from 'react'
-import { resultRows, resultsCsv } from '../../../lessons/results/result-rows'
+import { resultRows, resultsCsv } from '#teaching/lessons/results/result-rows'
 import { Button } from '../../base/controls/button'
 import { DialogFrame } from '../../base/controls/dialog-frame'
 import { downloadText } from '../../base/sharing/download'

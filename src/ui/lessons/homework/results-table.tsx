@@ -1,11 +1,11 @@
 // biome-ignore-all lint/suspicious/noArrayIndexKey: a step is identified by its position
 
 import { Check, CircleHelp, X } from 'lucide-react'
-import { capitalize, durationText } from '../../../lab/explanations/words'
-import type { AttemptReport } from '../../../lessons/exam/attempt'
-import { formatScore, percentOf } from '../../../lessons/exam/score'
-import type { VerifiedExam } from '../../../lessons/exam/verify-exam'
-import type { ResultRow, Scores } from '../../../lessons/results/result-rows'
+import { capitalize, durationText } from '#engine/lab/explanations/words'
+import type { AttemptReport } from '#teaching/lessons/exam/attempt'
+import { formatScore, percentOf } from '#teaching/lessons/exam/score'
+import type { VerifiedExam } from '#teaching/lessons/exam/verify-exam'
+import type { ResultRow, Scores } from '#teaching/lessons/results/result-rows'
 import { Button } from '../../base/controls/button'
 import { usePage } from '../../session/owners/contexts'
 import { labelRuns } from './run-labels'

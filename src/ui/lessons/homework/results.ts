@@ -1,7 +1,7 @@
 // The teacher's table of results, and the queue of files that wait for a replay.
-import type { Lesson } from '../../../lessons/format/lesson'
-import { RESULT_BYTES_MAX, tooLargeError } from '../../../lessons/results/result-file'
-import { type CheckedFile, checkFile, rejectedFile } from '../../../lessons/results/result-rows'
+import type { Lesson } from '#teaching/lessons/format/lesson'
+import { RESULT_BYTES_MAX, tooLargeError } from '#teaching/lessons/results/result-file'
+import { type CheckedFile, checkFile, rejectedFile } from '#teaching/lessons/results/result-rows'
 import { type ChosenFile, readTextFile, unreadableText } from '../../base/sharing/text-file'
 import { formatCount } from '../../base/words'
 import type { Page } from '../../session/owners/page'

@@ -1,4 +1,4 @@
-import { isEarned, type VerifiedStep } from '../../../lessons/results/verify-run'
+import { isEarned, type VerifiedStep } from '#teaching/lessons/results/verify-run'
 
 type Steps = readonly Pick<VerifiedStep, 'step' | 'doneAt' | 'isPlayed'>[]
 

@@ -1,5 +1,5 @@
 import { Circle, CircleCheck, CircleSlash } from 'lucide-react'
-import type { StepOutcome } from '../../../lessons/results/result-rows'
+import type { StepOutcome } from '#teaching/lessons/results/result-rows'
 
 export const OUTCOME_WORDS: { readonly [outcome in StepOutcome]: string } = {
   done: 'Done',

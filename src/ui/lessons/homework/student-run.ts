@@ -1,4 +1,4 @@
-import type { RecordedRun } from '../../../lab/runs/run'
+import type { RecordedRun } from '#engine/lab/runs/run'
 import type { Page } from '../../session/owners/page'
 import { switchRun } from '../../session/runs/switch-run'
 import { claimNewRunId } from '../../session/runs/tab-run'

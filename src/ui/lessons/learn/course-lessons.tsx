@@ -1,6 +1,6 @@
 import { Circle, CircleCheck, CircleDot, Zap } from 'lucide-react'
-import type { CatalogLesson } from '../../../lessons/catalog'
-import { percentOf } from '../../../lessons/exam/score'
+import type { CatalogLesson } from '#teaching/lessons/catalog'
+import { percentOf } from '#teaching/lessons/exam/score'
 import { Button } from '../../base/controls/button'
 import { usePage } from '../../session/owners/contexts'
 import type { Page } from '../../session/owners/page'

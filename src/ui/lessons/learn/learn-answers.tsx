@@ -1,4 +1,4 @@
-import type { Answer } from '../../../lessons/search/search-index'
+import type { Answer } from '#teaching/lessons/search/search-index'
 import { DOUBTFUL_HEADING, openAnswer, useAnswers } from '../../commands/answers'
 import { AnswerText } from '../../marks/answer-text'
 import { TermDefinition } from '../../marks/term-definition'

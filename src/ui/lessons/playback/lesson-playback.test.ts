@@ -1,9 +1,9 @@
 // @vitest-environment jsdom
 import { expect, onTestFinished, test } from 'vitest'
-import * as extras from '../../../cluster/extras'
-import type { StartEngine } from '../../../hosts/engine/client'
-import { Engine } from '../../../hosts/engine/engine'
-import { parseLesson } from '../../../lessons/format/parse-lesson'
+import * as extras from '#engine/cluster/extras'
+import type { StartEngine } from '#hosts/worker/client'
+import { Engine } from '#hosts/worker/engine'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
 import { pageFixture } from '../../session/owners/session-fixture'
 import { commandOutputsStore } from '../command-output'
 import { LessonPlayback, playbackStore } from './lesson-playback'

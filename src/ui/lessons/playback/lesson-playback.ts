@@ -1,17 +1,17 @@
-import type { Moment } from '../../../lab/runs/moment'
-import { defaultSpec } from '../../../lab/spec/spec'
-import { solutionMoves } from '../../../lessons/format/moves'
-import { playToStep } from '../../../lessons/play/play-to-step'
-import { send } from '../../../lessons/play/send'
-import { originOf, specForStart } from '../../../lessons/play/start'
+import type { Moment } from '#engine/lab/runs/moment'
+import { defaultSpec } from '#engine/lab/spec/spec'
+import { jsonEqual } from '#engine/std/json-equal'
+import { solutionMoves } from '#teaching/lessons/format/moves'
+import { playToStep } from '#teaching/lessons/play/play-to-step'
+import { send } from '#teaching/lessons/play/send'
+import { originOf, specForStart } from '#teaching/lessons/play/start'
 import {
   checksOf,
   readingTime,
   readStatus,
   stepTimeout,
   waitForStep,
-} from '../../../lessons/play/step'
-import { jsonEqual } from '../../../std/json-equal'
+} from '#teaching/lessons/play/step'
 import { directLesson } from '../../commands/direct-lesson'
 import { runLab } from '../../commands/lab'
 import { undoHistoryStore } from '../../commands/undo-history'

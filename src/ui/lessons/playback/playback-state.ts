@@ -1,8 +1,8 @@
 // What the player shows of a lesson, and the clock speed and stage direction that follow from it.
-import type { Lesson, Step } from '../../../lessons/format/lesson'
-import { solutionMoves } from '../../../lessons/format/moves'
-import { directionOf } from '../../../lessons/play/direction'
-import { originOf } from '../../../lessons/play/start'
+import type { Lesson, Step } from '#teaching/lessons/format/lesson'
+import { solutionMoves } from '#teaching/lessons/format/moves'
+import { directionOf } from '#teaching/lessons/play/direction'
+import { originOf } from '#teaching/lessons/play/start'
 import { isDiagnosing, type OpenLesson, phaseOf, stepOf } from '../../session/teaching/open-lesson'
 import { hasRun } from '../presenter/slides'
 

@@ -1,5 +1,5 @@
-import type { Move, Script } from '../../../lessons/format/lesson'
-import { splitCommands } from '../../../lessons/format/script'
+import type { Move, Script } from '#teaching/lessons/format/lesson'
+import { splitCommands } from '#teaching/lessons/format/script'
 import { runLab } from '../../commands/lab'
 import { PromptDetector } from '../../commands/shell/prompt-detector'
 import { ShellConnection } from '../../commands/shell/shell-connection'

@@ -1,7 +1,7 @@
 // A question's choices: first as buttons, then with the outcome.
 // biome-ignore-all lint/suspicious/noArrayIndexKey: a question's choices never change order
 import { Check, X } from 'lucide-react'
-import { choiceLetter, trueChoices } from '../../../lessons/predictions/solution'
+import { choiceLetter, trueChoices } from '#teaching/lessons/predictions/solution'
 import { formatCount } from '../../base/words'
 import { usePage } from '../../session/owners/contexts'
 import { type OpenLesson, stepOf } from '../../session/teaching/open-lesson'

@@ -1,6 +1,6 @@
 import { type Ref, useMemo } from 'react'
-import type { Lesson } from '../../../lessons/format/lesson'
-import { isGesture, solutionMoves } from '../../../lessons/format/moves'
+import type { Lesson } from '#teaching/lessons/format/lesson'
+import { isGesture, solutionMoves } from '#teaching/lessons/format/moves'
 import { commandOutputsStore } from '../command-output'
 import { typedCommands } from '../playback/script-shell'
 

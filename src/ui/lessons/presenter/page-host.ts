@@ -1,5 +1,5 @@
 // Plays a presented lesson's steps in the user's own run.
-import { readingTime } from '../../../lessons/play/step'
+import { readingTime } from '#teaching/lessons/play/step'
 import { durationText } from '../../base/time'
 import { shellStore } from '../../commands/shell/shell-state'
 import { timeOf } from '../../session/owners/session'

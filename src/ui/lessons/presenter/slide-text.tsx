@@ -1,6 +1,6 @@
 import './slide.css'
 import type { ReactNode } from 'react'
-import { withoutMoves } from '../../../lessons/format/moves'
+import { withoutMoves } from '#teaching/lessons/format/moves'
 import { type OpenLesson, stepOf } from '../../session/teaching/open-lesson'
 import { LessonText } from '../lesson-text'
 import { Unjudged } from '../unjudged'

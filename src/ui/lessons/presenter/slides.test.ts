@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseLesson } from '../../../lessons/format/parse-lesson'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
 import type { ClickerMove } from '../../base/input/clicker'
 import { performMove } from './slide-actions'
 import { canRun, moveOf, type SlideState, slideOf } from './slides'

@@ -1,6 +1,6 @@
 // The order of a step's slides, for lessons, stories and examples. It doesn't depend on timing, so three presses
 // always answer an example's first step: one past the introduction, one for the action, and one for the answer.
-import { solutionMoves } from '../../../lessons/format/moves'
+import { solutionMoves } from '#teaching/lessons/format/moves'
 import type { ClickerMove } from '../../base/input/clicker'
 import { type OpenLesson, phaseOf, type Slide, stepOf } from '../../session/teaching/open-lesson'
 

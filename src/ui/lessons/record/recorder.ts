@@ -1,8 +1,8 @@
-// The recorder's state and actions. `src/lessons/recording` drafts the lesson.
-import { stepsMax } from '../../../lessons/format/limits'
-import { specForStart } from '../../../lessons/play/start'
-import { type Draft, draftLesson, rehearse } from '../../../lessons/recording/draft'
-import { hasMarks, type Mark, markRun, presetOf } from '../../../lessons/recording/recording'
+// The recorder's state and actions. `src/teaching/lessons/recording` drafts the lesson.
+import { stepsMax } from '#teaching/lessons/format/limits'
+import { specForStart } from '#teaching/lessons/play/start'
+import { type Draft, draftLesson, rehearse } from '#teaching/lessons/recording/draft'
+import { hasMarks, type Mark, markRun, presetOf } from '#teaching/lessons/recording/recording'
 import { storageKey } from '../../base/saved-data'
 import { sessionItems } from '../../base/session-items'
 import type { Page } from '../../session/owners/page'

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { newClusterDefaults } from '../../../lab/spec/spec'
+import { newClusterDefaults } from '#engine/lab/spec/spec'
 import { playLesson } from '../../../testing/courses/play-lesson'
 import { renderPage, type TestPage } from '../../../testing/page/page'
 

@@ -1,6 +1,6 @@
 // A new attempt in the LMS begins with no stored data, and SCORM 1.2 doesn't pass its number. So the
 // browser keeps the count of a student's attempts at an exam outside the LMS attempt's storage.
-import { fnv1a32 } from '../../../std/hash'
+import { fnv1a32 } from '#engine/std/hash'
 import { browserStorage, storageKey } from '../../base/saved-data'
 import type { Page } from '../../session/owners/page'
 import { progressIn, progressStore, updateLessonProgress } from '../progress'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseLesson } from '../../../lessons/format/parse-lesson'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
 import { noLessonProgress, noStepProgress } from '../progress-format'
 import { gradeOf } from './grade'
 import type { CmiValues } from './lms'

@@ -1,5 +1,5 @@
-import { percentOf } from '../../../lessons/exam/score'
-import type { Lesson } from '../../../lessons/format/lesson'
+import { percentOf } from '#teaching/lessons/exam/score'
+import type { Lesson } from '#teaching/lessons/format/lesson'
 import type { LessonProgress } from '../progress-format'
 import type { CmiValues, Lms } from './lms'
 

@@ -1,7 +1,7 @@
 // Opens the lesson of a SCORM package, and keeps its progress in the LMS.
-import { parseLesson } from '../../../lessons/format/parse-lesson'
-import { variantFor } from '../../../lessons/format/variant-number'
-import type { PackagedLesson } from '../../../lessons/packaged-lesson'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
+import { variantFor } from '#teaching/lessons/format/variant-number'
+import type { PackagedLesson } from '#teaching/lessons/packaged-lesson'
 import type { Page } from '../../session/owners/page'
 import { proofsOf } from '../../session/runs/proofs'
 import type { LessonSource } from '../../session/teaching/open-lesson'

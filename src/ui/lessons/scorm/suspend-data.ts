@@ -2,9 +2,9 @@
 // PROGRESS and PROOFS are progress files without `runs`, compressed with DEFLATE and encoded as
 // base64. PROOFS has a preset dictionary, which HASH identifies. An unreadable part is overwritten.
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate'
-import { defaultSpec } from '../../../lab/spec/spec'
-import { fromByteArray, toByteArray } from '../../../std/bytes'
-import { fnv1a32 } from '../../../std/hash'
+import { defaultSpec } from '#engine/lab/spec/spec'
+import { fromByteArray, toByteArray } from '#engine/std/bytes'
+import { fnv1a32 } from '#engine/std/hash'
 import type { Proof } from '../../session/runs/proofs'
 import { THIS_BUILD } from '../../session/runs/this-build'
 import { type ProgressFile, parseProgressFile, serializeProgress } from '../homework/progress-file'

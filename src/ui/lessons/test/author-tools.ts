@@ -1,7 +1,7 @@
 // What the editor can do with a tab that holds a lesson.
-import { startEngine } from '../../../hosts/engine/client'
-import { testLesson } from '../../../lessons/bot/test-lesson'
-import { parseLesson } from '../../../lessons/format/parse-lesson'
+import { startEngine } from '#hosts/worker/client'
+import { testLesson } from '#teaching/lessons/bot/test-lesson'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
 import type { LessonAuthorTools } from '../../session/owners/features'
 import type { Page } from '../../session/owners/page'
 import { openLesson } from '../opening'

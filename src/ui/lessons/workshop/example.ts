@@ -1,5 +1,5 @@
-const directory = '../../../workshops/example/'
-const texts = import.meta.glob<string>('../../../workshops/example/**', {
+const directory = '../../../teaching/workshops/example/'
+const texts = import.meta.glob<string>('../../../teaching/workshops/example/**', {
   query: '?raw',
   import: 'default',
   eager: true,

@@ -1,6 +1,6 @@
 // Saves a page's blocks on the user's computer, and opens that computer's files in the editor.
 
-import { joinPath } from '../../../std/go-path'
+import { joinPath } from '#engine/std/go-path'
 import { ShellConnection } from '../../commands/shell/shell-connection'
 import { syncedTabContents } from '../../commands/shell/synced-tab-contents'
 import type { Session } from '../../session/owners/session'

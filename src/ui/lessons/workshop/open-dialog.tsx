@@ -1,5 +1,5 @@
 import { type FormEvent, useEffect, useMemo, useState } from 'react'
-import { listScenarios } from '../../../workshops/format/scenario'
+import { listScenarios } from '#teaching/workshops/format/scenario'
 import { Button } from '../../base/controls/button'
 import { DialogFrame } from '../../base/controls/dialog-frame'
 import { TextField } from '../../base/controls/fields'

@@ -1,17 +1,17 @@
 // Gets the cluster ready for the page that the user reads: its files, its scripts and its directory.
 
-import type { LabChannel } from '../../../lab/lab'
-import { parentOf } from '../../../transfer/app/paths'
-import type { ParsedPage } from '../../../workshops/format/parse-page'
-import { commandsOf, type Workshop } from '../../../workshops/format/workshop'
+import { parentOf } from '#engine/import-export/app/paths'
+import type { LabChannel } from '#engine/lab/lab'
+import type { ParsedPage } from '#teaching/workshops/format/parse-page'
+import { commandsOf, type Workshop } from '#teaching/workshops/format/workshop'
 import {
   enterInstalled,
   homePath,
   install,
   prepareDirectory,
-} from '../../../workshops/play/install'
-import type { StartedLine } from '../../../workshops/play/lines'
-import { foregroundLine, scriptLine, startScript } from '../../../workshops/play/scripts'
+} from '#teaching/workshops/play/install'
+import type { StartedLine } from '#teaching/workshops/play/lines'
+import { foregroundLine, scriptLine, startScript } from '#teaching/workshops/play/scripts'
 import { small } from '../../base/window-width'
 import type { Run } from '../../session/owners/run'
 import type { Session } from '../../session/owners/session'

@@ -1,5 +1,5 @@
 import { type FormEvent, useState } from 'react'
-import { homePath } from '../../../workshops/play/install'
+import { homePath } from '#teaching/workshops/play/install'
 import { Button } from '../../base/controls/button'
 import { openFile, readFile, resolveName, saveFile } from './files'
 import { presentOf, useReading } from './reading'

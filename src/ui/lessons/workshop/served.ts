@@ -1,4 +1,4 @@
-import { servedMetaName } from '../../../workshops/format/workshop'
+import { servedMetaName } from '#teaching/workshops/format/workshop'
 
 /** The workshops that `export` or `class` has put beside the page. */
 export function servedWorkshops(): readonly { readonly url: string; readonly name: string }[] {

@@ -1,7 +1,7 @@
-import { appliedFiles } from '../../../workshops/format/applied-files'
-import { readTextOrNone } from '../../../workshops/format/files'
-import { standInsIn } from '../../../workshops/format/needs'
-import { type Block, commandsOf } from '../../../workshops/format/workshop'
+import { appliedFiles } from '#teaching/workshops/format/applied-files'
+import { readTextOrNone } from '#teaching/workshops/format/files'
+import { standInsIn } from '#teaching/workshops/format/needs'
+import { type Block, commandsOf } from '#teaching/workshops/format/workshop'
 import type { Reading } from './reading'
 
 /** Returns the stand-ins of a block and of the files that it applies, except those that the workshop makes. */

@@ -1,11 +1,11 @@
 // Starts, continues and leaves the run of a workshop.
 
-import { baseName } from '../../../transfer/app/paths'
-import { percentDecoded } from '../../../workshops/format/links'
-import { readWorkshop, workshopSpec } from '../../../workshops/format/read-workshop'
-import { findScenarios } from '../../../workshops/format/scenario'
-import { isSimilarFolder } from '../../../workshops/format/versions'
-import type { Workshop, WorkshopFiles } from '../../../workshops/format/workshop'
+import { baseName } from '#engine/import-export/app/paths'
+import { percentDecoded } from '#teaching/workshops/format/links'
+import { readWorkshop, workshopSpec } from '#teaching/workshops/format/read-workshop'
+import { findScenarios } from '#teaching/workshops/format/scenario'
+import { isSimilarFolder } from '#teaching/workshops/format/versions'
+import type { Workshop, WorkshopFiles } from '#teaching/workshops/format/workshop'
 import { randomUuid } from '../../base/random-uuid'
 import { writeTabs } from '../../commands/shell/tab-files'
 import type { WorkshopOptions } from '../../session/owners/features'

@@ -2,7 +2,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { del, get, promisifyRequest, set } from 'idb-keyval'
-import type { WorkshopFiles } from '../../../workshops/format/workshop'
+import type { WorkshopFiles } from '#teaching/workshops/format/workshop'
 import type { Page } from '../../session/owners/page'
 import { perPage } from '../../session/owners/stores'
 import { openWorkOf } from '../../session/runs/open-work'

@@ -1,9 +1,9 @@
 // Types a workshop's commands into the terminal, one after the other.
 
-import { firstWord } from '../../../workshops/format/commands'
-import { opensShell } from '../../../workshops/format/needs'
-import type { Command } from '../../../workshops/format/workshop'
-import { readLines } from '../../../workshops/play/lines'
+import { firstWord } from '#teaching/workshops/format/commands'
+import { opensShell } from '#teaching/workshops/format/needs'
+import type { Command } from '#teaching/workshops/format/workshop'
+import { readLines } from '#teaching/workshops/play/lines'
 import { small } from '../../base/window-width'
 import { type ShellKeyboard, shellKeyboardsStore } from '../../commands/shell/shell-keyboard'
 import { shellStore } from '../../commands/shell/shell-state'

@@ -1,12 +1,12 @@
 // Updates the run's files after the workshop has changed, and asks about those that the user edited.
-import { textOf } from '../../../std/bytes'
+import { textOf } from '#engine/std/bytes'
 import {
   checksumOf,
   type InstalledFile,
   installedFiles,
   readChecksum,
   replaceFile,
-} from '../../../workshops/play/update'
+} from '#teaching/workshops/play/update'
 import { Button } from '../../base/controls/button'
 import { saveTabs } from '../../commands/shell/tab-files'
 import type { Run } from '../../session/owners/run'

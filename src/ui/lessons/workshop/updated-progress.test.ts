@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readWorkshop } from '../../../workshops/format/read-workshop'
+import { readWorkshop } from '#teaching/workshops/format/read-workshop'
 import { updatedProgress } from './updated-progress'
 
 /** Each word is a page's file name and its title. */

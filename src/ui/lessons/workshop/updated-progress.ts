@@ -1,6 +1,6 @@
-import { matchPages } from '../../../workshops/format/versions'
-import type { Workshop } from '../../../workshops/format/workshop'
-import { checksumOf, installedFiles } from '../../../workshops/play/update'
+import { matchPages } from '#teaching/workshops/format/versions'
+import type { Workshop } from '#teaching/workshops/format/workshop'
+import { checksumOf, installedFiles } from '#teaching/workshops/play/update'
 import type { WorkshopProgress } from '../../session/runs/workshop-progress'
 
 /** The key in `preparedAt` of a changed file that was updated, or that the user chose to keep. */

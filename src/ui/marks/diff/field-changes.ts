@@ -1,5 +1,5 @@
-import { isPlainObject } from '../../../std/plain-object'
-import { shortenEnd } from '../../../std/shorten'
+import { isPlainObject } from '#engine/std/plain-object'
+import { shortenEnd } from '#engine/std/shorten'
 
 /**
  * A field that differs between two versions of an object. The values are formatted as short

@@ -1,4 +1,4 @@
-import { changesBetween } from '../../../std/diff'
+import { changesBetween } from '#engine/std/diff'
 
 /** One line of a unified diff. */
 export interface DiffLine {

@@ -1,6 +1,6 @@
 // Normalizes Kubernetes objects before they are diffed.
 
-import { type Fields, isPlainObject } from '../../../std/plain-object'
+import { type Fields, isPlainObject } from '#engine/std/plain-object'
 import { LAST_APPLIED } from '../../kinds/objects/last-applied'
 
 /** The metadata fields that the API server sets, and that users don't write. */

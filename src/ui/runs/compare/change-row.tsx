@@ -1,7 +1,7 @@
 import { CircleDot, CircleMinus, CirclePlus } from 'lucide-react'
 import { useId, useMemo, useState } from 'react'
 import { stringify } from 'yaml'
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { Button } from '../../base/controls/button'
 import { DiffView } from '../../marks/diff/diff-view'
 import { lineDiff } from '../../marks/diff/line-diff'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Node, Pod } from '../../../api/generated/core-v1'
-import type { KubeObject } from '../../../api/object'
+import type { Node, Pod } from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
 import { changesBetween, type Moment } from './changes'
 
 const web = (replicas: number, image: string) =>

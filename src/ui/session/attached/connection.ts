@@ -1,7 +1,7 @@
 // The page as a client of a real cluster: the transport, its health and the informer cache.
-import type { Transport } from '../../../client/transport'
-import type { AttachedClient } from '../../../hosts/engine/attached-client'
-import type { ApiHealth } from '../../../lab/state'
+import type { Transport } from '#engine/client/transport'
+import type { ApiHealth } from '#engine/lab/state'
+import type { AttachedClient } from '#hosts/worker/attached-client'
 import type { LabStore } from '../engine/lab-store'
 import { type ClusterStore, createClusterStore } from '../objects/cluster-store'
 import { type Derived, derive } from '../sources/derive'

@@ -1,6 +1,6 @@
 // Chooses the custom kinds of a real cluster that are watched without the user's asking. A cluster
 // can have hundreds of CRDs, whose objects mostly have nothing to do with the stage.
-import { controllerOf, type KubeObject } from '../../../api/object'
+import { controllerOf, type KubeObject } from '#engine/api/object'
 import type { ClusterTables } from '../objects/cluster-store'
 import { groupKindOf } from '../objects/object-path'
 import type { Change } from '../objects/table'

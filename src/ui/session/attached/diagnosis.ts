@@ -1,10 +1,10 @@
 // The diagnosis of a real cluster, from the page's tables.
 
-import { diagnose } from '../../../explain/diagnosis/diagnose'
-import { ObjectStore } from '../../../explain/diagnosis/object-store'
-import { typeOf } from '../../../explain/references/object-type'
-import type { Diagnosis } from '../../../lab/diagnosis/diagnosis'
-import { groupBy } from '../../../std/group-by'
+import { diagnose } from '#engine/explain/diagnosis/diagnose'
+import { ObjectStore } from '#engine/explain/diagnosis/object-store'
+import { typeOf } from '#engine/explain/references/object-type'
+import type { Diagnosis } from '#engine/lab/diagnosis/diagnosis'
+import { groupBy } from '#engine/std/group-by'
 import type { ClusterStore } from '../objects/cluster-store'
 import { isComplete } from '../objects/kind-access'
 import { ObjectTable } from '../objects/table'

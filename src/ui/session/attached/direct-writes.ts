@@ -1,4 +1,4 @@
-import type { Transport } from '../../../client/transport'
+import type { Transport } from '#engine/client/transport'
 
 const selfReviewPath = /^\/apis\/(authorization|authentication)\.k8s\.io\/v1\/selfsubject\w+$/
 

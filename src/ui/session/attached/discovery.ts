@@ -1,8 +1,8 @@
 // What the page asks the API server after a 403, to find out what the user can read instead.
-import type { APIResourceList } from '../../../api/generated/meta-v1'
-import { apiVersionOf, type KubeObject, type ResourceRef, resourcePath } from '../../../api/object'
-import { NAMESPACES } from '../../../api/resources'
-import type { Transport } from '../../../client/transport'
+import type { APIResourceList } from '#engine/api/generated/meta-v1'
+import { apiVersionOf, type KubeObject, type ResourceRef, resourcePath } from '#engine/api/object'
+import { NAMESPACES } from '#engine/api/resources'
+import type { Transport } from '#engine/client/transport'
 import { REFUSED_RETRY_MS } from './retry-policy'
 
 /** The most namespaces in which the page checks the user's rights. */

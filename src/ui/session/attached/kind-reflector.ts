@@ -1,9 +1,9 @@
 // Fills one kind's table from a real cluster: cluster-wide if the user may, or else by namespace,
 // like controller-runtime's `multiNamespaceCache`.
-import { type KubeObject, keyOf } from '../../../api/object'
-import { NAMESPACES } from '../../../api/resources'
-import type { ApiResponse } from '../../../client/request'
-import type { Transport } from '../../../client/transport'
+import { type KubeObject, keyOf } from '#engine/api/object'
+import { NAMESPACES } from '#engine/api/resources'
+import type { ApiResponse } from '#engine/client/request'
+import type { Transport } from '#engine/client/transport'
 import type { ReflectorTarget } from '../objects/cluster-store'
 import type { KindAccess } from '../objects/kind-access'
 import type { ReflectorSink } from '../objects/reflector'

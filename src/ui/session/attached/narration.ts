@@ -1,10 +1,10 @@
 // The captions and Explain of a real cluster, from what the page's reflectors deliver.
 
-import { ArrivalQueue } from '../../../explain/inferred/arrival-queue'
-import { InferredStories } from '../../../explain/inferred/inferred-stories'
-import type { Observations } from '../../../explain/inferred/observations'
-import { ObservedNarration } from '../../../explain/inferred/observed-narration'
-import type { Caption } from '../../../lab/explanations/caption'
+import { ArrivalQueue } from '#engine/explain/inferred/arrival-queue'
+import { InferredStories } from '#engine/explain/inferred/inferred-stories'
+import type { Observations } from '#engine/explain/inferred/observations'
+import { ObservedNarration } from '#engine/explain/inferred/observed-narration'
+import type { Caption } from '#engine/lab/explanations/caption'
 import type { ClusterStore } from '../objects/cluster-store'
 import { ObjectTable } from '../objects/table'
 import type { Narration } from './lab'

@@ -1,9 +1,9 @@
 // Runs the page's reflectors against a real cluster, for as long as the connection is up.
-import type { KubeObject, ResourceRef } from '../../../api/object'
-import { CONFIGMAPS, SECRETS } from '../../../api/resources'
-import type { ApiRequest } from '../../../client/request'
-import type { Transport } from '../../../client/transport'
-import type { Attachment } from '../../../lab/host/attachment'
+import type { KubeObject, ResourceRef } from '#engine/api/object'
+import { CONFIGMAPS, SECRETS } from '#engine/api/resources'
+import type { ApiRequest } from '#engine/client/request'
+import type { Transport } from '#engine/client/transport'
+import type { Attachment } from '#engine/lab/host/attachment'
 import type { ReflectorFactory, ReflectorTarget } from '../objects/cluster-store'
 import {
   type AccessByKind,

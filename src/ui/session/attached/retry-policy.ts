@@ -1,8 +1,8 @@
 // When a reflector sends its next request to a real API server, which other clients share.
 // The counterpart of the back-off and error handling in client-go's `Reflector.watch`.
-import type { Status } from '../../../api/generated/meta-v1'
-import type { ApiResponse } from '../../../client/request'
-import { foreignResponseReason } from '../../../lab/host/attachment'
+import type { Status } from '#engine/api/generated/meta-v1'
+import type { ApiResponse } from '#engine/client/request'
+import { foreignResponseReason } from '#engine/lab/host/attachment'
 import type { Attempt, NextAttempt } from '../objects/reflector'
 
 /** The wait before the page retries a kind that is forbidden or not served. */

@@ -1,8 +1,8 @@
 // Reads one kind in one namespace, or in the whole cluster, from a real API server.
-import type { ListMeta } from '../../../api/generated/meta-v1'
-import { type KubeObject, keyOf, resourcePath } from '../../../api/object'
-import type { ApiResponse } from '../../../client/request'
-import type { Transport } from '../../../client/transport'
+import type { ListMeta } from '#engine/api/generated/meta-v1'
+import { type KubeObject, keyOf, resourcePath } from '#engine/api/object'
+import type { ApiResponse } from '#engine/client/request'
+import type { Transport } from '#engine/client/transport'
 import type { ReflectorTarget } from '../objects/cluster-store'
 import { type Attempt, reflect, schedule } from '../objects/reflector'
 import { isRefusal, POLL_PERIOD_MS, REFUSED_RETRY_MS, RetryPolicy } from './retry-policy'

@@ -1,6 +1,7 @@
 // The session of a real cluster: the socket to `kubarium attach`, and a lab that is inferred.
-import type { AttachedClient } from '../../../hosts/engine/attached-client'
-import type { Attachment } from '../../../lab/host/attachment'
+
+import type { Attachment } from '#engine/lab/host/attachment'
+import type { AttachedClient } from '#hosts/worker/attached-client'
 import { openLabStore } from '../engine/lab-store'
 import type { Page } from '../owners/page'
 import { Session } from '../owners/session'

@@ -1,4 +1,4 @@
-import type { Transport } from '../../../client/transport'
+import type { Transport } from '#engine/client/transport'
 import { schedule } from '../objects/reflector'
 
 /** client-go's `defaultMinWatchTimeout`. Each watch asks for a random time of up to twice this. */

@@ -1,4 +1,3 @@
-import type { DownloadMirror, DownloadRoute } from '../../../hosts/engine/download/route'
 import {
   type DownloadFailure,
   type DownloadResult,
@@ -6,9 +5,10 @@ import {
   fetchLimitOf,
   timedOut,
   tooLarge,
-} from '../../../lab/host/download'
-import { mirrorMetaName, mirrorPath } from '../../../lab/host/download-mirror'
-import { fromByteArray } from '../../../std/bytes'
+} from '#engine/lab/host/download'
+import { mirrorMetaName, mirrorPath } from '#engine/lab/host/download-mirror'
+import { fromByteArray } from '#engine/std/bytes'
+import type { DownloadMirror, DownloadRoute } from '#hosts/worker/download/route'
 import { anySignal } from '../../base/any-signal'
 
 /** The mirrors that the page's server has announced. Only the server knows their targets. */

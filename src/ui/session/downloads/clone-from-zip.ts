@@ -1,8 +1,8 @@
-import { packClone } from '../../../hosts/engine/download/clone'
-import type { DownloadResult } from '../../../lab/host/download'
-import { fromByteArray } from '../../../std/bytes'
-import { scanArchive } from '../../../transfer/app/archive'
-import { checkArchiveSize } from '../../../transfer/app/limits'
+import { scanArchive } from '#engine/import-export/app/archive'
+import { checkArchiveSize } from '#engine/import-export/app/limits'
+import type { DownloadResult } from '#engine/lab/host/download'
+import { fromByteArray } from '#engine/std/bytes'
+import { packClone } from '#hosts/worker/download/clone'
 
 /** Answers `git clone` from GitHub's zip, which has one top directory. Throws an `OpenError`. */
 export async function cloneFromZip(

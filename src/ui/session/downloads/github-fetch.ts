@@ -1,7 +1,8 @@
 // The page's requests to GitHub.
-import { apiOrigin, type GitHubGet, rawOrigin } from '../../../hosts/engine/download/github'
-import { type DownloadRoute, routeDownload } from '../../../hosts/engine/download/route'
-import { readBytesMax } from '../../../transfer/app/limits'
+
+import { readBytesMax } from '#engine/import-export/app/limits'
+import { apiOrigin, type GitHubGet, rawOrigin } from '#hosts/worker/download/github'
+import { type DownloadRoute, routeDownload } from '#hosts/worker/download/route'
 import { announcedMirrors, browserFetch } from './browser-fetch'
 
 /** The routes for which reading a repository needs consent. */

@@ -1,7 +1,7 @@
 // The page's side of Auto: whether it applies, and what the engine is holding or skipping.
 
-import type { AutoState, Beat } from '../../../lab/explanations/auto'
-import { allowsAuto } from '../../../lessons/play/pacing'
+import type { AutoState, Beat } from '#engine/lab/explanations/auto'
+import { allowsAuto } from '#teaching/lessons/play/pacing'
 import type { Page } from '../owners/page'
 import type { Session } from '../owners/session'
 import { computedStore, pageStore } from '../owners/stores'

@@ -1,4 +1,4 @@
-import type { LabState } from '../../../lab/state'
+import type { LabState } from '#engine/lab/state'
 
 export type Speed = number | 'max'
 

@@ -1,12 +1,13 @@
 // The page's end of the kubectl bridge: a WebSocket over which the local server relays requests
 // from a real kubectl to the cluster in this tab.
-import type { ClientRequest } from '../../../hosts/engine/protocol'
-import { RequestHandler } from '../../../hosts/engine/request-handler'
+
 import {
   type KubectlBridgeGreeting,
   kubectlBridgeMetaName,
   kubectlBridgePath,
-} from '../../../lab/host/kubectl-bridge'
+} from '#engine/lab/host/kubectl-bridge'
+import type { ClientRequest } from '#hosts/worker/protocol'
+import { RequestHandler } from '#hosts/worker/request-handler'
 import { isLoopback } from '../../base/modes/loopback'
 import type { Session } from '../owners/session'
 import { pageStore } from '../owners/stores'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { LabChannel } from '../../../lab/lab'
-import type { LabState, MachineState } from '../../../lab/state'
+import type { LabChannel } from '#engine/lab/lab'
+import type { LabState, MachineState } from '#engine/lab/state'
 import { openLabStore } from './lab-store'
 
 const machine = (id: string, changes: Partial<MachineState> = {}): MachineState => ({

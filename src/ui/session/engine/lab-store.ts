@@ -1,5 +1,5 @@
-import type { LabChannel } from '../../../lab/lab'
-import type { LabState, MachineState } from '../../../lab/state'
+import type { LabChannel } from '#engine/lab/lab'
+import type { LabState, MachineState } from '#engine/lab/state'
 import type { Source } from '../sources/derive'
 import { MutableSource } from '../sources/mutable-source'
 import { isInteracting, nextRefreshDelay } from '../sources/refresh-rate'

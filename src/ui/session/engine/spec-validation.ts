@@ -1,4 +1,4 @@
-import { parseQuantity, quantityMilliValue } from '../../../api/machinery/quantity'
+import { parseQuantity, quantityMilliValue } from '#engine/api/machinery/quantity'
 
 /**
  * The minimum of a quantity in the cluster spec: in milli-units for comparing, and as text for the

@@ -3,7 +3,7 @@ import type {
   InspectRequest,
   MachineInspection,
   PodInspection,
-} from '../../../lab/inspections/inspection'
+} from '#engine/lab/inspections/inspection'
 import { useSession } from '../owners/contexts'
 import { shareStructure } from '../sources/structural-sharing'
 

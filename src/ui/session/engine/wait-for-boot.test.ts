@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { LabState } from '../../../lab/state'
+import type { LabState } from '#engine/lab/state'
 import type { LabStore } from './lab-store'
 import { waitForBoot } from './wait-for-boot'
 

@@ -1,9 +1,9 @@
 // The moments that `src/tools/plugins/moments-plugin.ts` has recorded. The dev server has none.
 
-import type { Moment } from '../../../lab/runs/moment'
-import type { ClusterSpec } from '../../../lab/spec/spec'
-import type { RecordedStory } from '../../../lessons/recorded-story'
-import { fetchSiteFile } from '../../../site/site-files'
+import type { Moment } from '#engine/lab/runs/moment'
+import type { ClusterSpec } from '#engine/lab/spec/spec'
+import { fetchSiteFile } from '#page-loader/site-files'
+import type { RecordedStory } from '#teaching/lessons/recorded-story'
 import type { Session } from '../owners/session'
 
 /** Returns the end of a new cluster's boot. Undefined if the page has that of another spec. */

@@ -1,5 +1,5 @@
-import { WaitingClient } from '../../../hosts/engine/waiting-client'
-import type { Moment } from '../../../lab/runs/moment'
+import type { Moment } from '#engine/lab/runs/moment'
+import { WaitingClient } from '#hosts/worker/waiting-client'
 import { reflectOtherKinds } from '../objects/other-kinds'
 import type { Page } from '../owners/page'
 import type { Session } from '../owners/session'

@@ -1,4 +1,4 @@
-import type { WaitingClient } from '../../../hosts/engine/waiting-client'
+import type { WaitingClient } from '#hosts/worker/waiting-client'
 
 /** Returns a function that sets `aria-busy` on the button that was just pressed, until the engine is live. */
 export function trackPressedButton(engine: WaitingClient): () => void {

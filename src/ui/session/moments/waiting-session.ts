@@ -1,6 +1,6 @@
-import { type KubeObject, keyOf } from '../../../api/object'
-import { watchAfter } from '../../../hosts/engine/delayed-transport'
-import type { WaitingClient } from '../../../hosts/engine/waiting-client'
+import { type KubeObject, keyOf } from '#engine/api/object'
+import { watchAfter } from '#hosts/worker/delayed-transport'
+import type { WaitingClient } from '#hosts/worker/waiting-client'
 import { openLabStore } from '../engine/lab-store'
 import {
   createClusterStore,

@@ -1,8 +1,8 @@
-import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
-import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '../../../api/generated/apps-v1'
-import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
-import type { CronJob, Job } from '../../../api/generated/batch-v1'
-import type { Lease } from '../../../api/generated/coordination-v1'
+import type { CustomResourceDefinition } from '#engine/api/generated/apiextensions-v1'
+import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '#engine/api/generated/apps-v1'
+import type { HorizontalPodAutoscaler } from '#engine/api/generated/autoscaling-v2'
+import type { CronJob, Job } from '#engine/api/generated/batch-v1'
+import type { Lease } from '#engine/api/generated/coordination-v1'
 import type {
   ConfigMap,
   Event,
@@ -16,14 +16,14 @@ import type {
   ResourceQuota,
   Secret,
   Service,
-} from '../../../api/generated/core-v1'
-import type { EndpointSlice } from '../../../api/generated/discovery-v1'
-import type { Gateway, GRPCRoute, HTTPRoute } from '../../../api/generated/gateway-v1'
-import type { Ingress, NetworkPolicy } from '../../../api/generated/networking-v1'
-import type { PodDisruptionBudget } from '../../../api/generated/policy-v1'
-import type { PriorityClass } from '../../../api/generated/scheduling-v1'
-import type { CSIDriver, StorageClass, VolumeAttachment } from '../../../api/generated/storage-v1'
-import { type KubeObject, keyOf, type ResourceRef } from '../../../api/object'
+} from '#engine/api/generated/core-v1'
+import type { EndpointSlice } from '#engine/api/generated/discovery-v1'
+import type { Gateway, GRPCRoute, HTTPRoute } from '#engine/api/generated/gateway-v1'
+import type { Ingress, NetworkPolicy } from '#engine/api/generated/networking-v1'
+import type { PodDisruptionBudget } from '#engine/api/generated/policy-v1'
+import type { PriorityClass } from '#engine/api/generated/scheduling-v1'
+import type { CSIDriver, StorageClass, VolumeAttachment } from '#engine/api/generated/storage-v1'
+import { type KubeObject, keyOf, type ResourceRef } from '#engine/api/object'
 import {
   CONFIGMAPS,
   CRONJOBS,
@@ -52,10 +52,10 @@ import {
   SECRETS,
   SERVICES,
   STATEFULSETS,
-} from '../../../api/resources'
-import type { ApiRequest } from '../../../client/request'
-import type { Transport } from '../../../client/transport'
-import type { EngineClient } from '../../../hosts/engine/client'
+} from '#engine/api/resources'
+import type { ApiRequest } from '#engine/client/request'
+import type { Transport } from '#engine/client/transport'
+import type { EngineClient } from '#hosts/worker/client'
 import { addNameSource } from '../../base/translation/verbatim'
 import type { LabStore } from '../engine/lab-store'
 import { waitForBoot } from '../engine/wait-for-boot'

@@ -1,5 +1,5 @@
 // How much of each kind the page's tables hold. The simulator's tables always hold everything.
-import type { ResourceRef } from '../../../api/object'
+import type { ResourceRef } from '#engine/api/object'
 import type { Derived } from '../sources/derive'
 
 /** Unless the state is `listed`, an object may exist although its table doesn't have it. */

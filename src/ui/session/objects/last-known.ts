@@ -1,6 +1,6 @@
 // Keeps the simulator's objects on the page while its API can't list them.
-import type { KubeObject } from '../../../api/object'
-import type { LabChannel } from '../../../lab/lab'
+import type { KubeObject } from '#engine/api/object'
+import type { LabChannel } from '#engine/lab/lab'
 import { isUp, type LabStore } from '../engine/lab-store'
 import { type ReflectorOptions, reflect } from './reflector'
 

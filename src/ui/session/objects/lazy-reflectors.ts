@@ -1,13 +1,13 @@
 // Watches the kinds that the first screen doesn't need: RBAC, admission, volumes and custom resources.
-import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
-import { type KubeObject, keyOf, type ResourceRef } from '../../../api/object'
+import type { CustomResourceDefinition } from '#engine/api/generated/apiextensions-v1'
+import { type KubeObject, keyOf, type ResourceRef } from '#engine/api/object'
 import {
   CSIDRIVERS,
   CUSTOMRESOURCEDEFINITIONS,
   PERSISTENTVOLUMES,
   STORAGECLASSES,
   VOLUMEATTACHMENTS,
-} from '../../../api/resources'
+} from '#engine/api/resources'
 import type { ClusterStore, ReflectorFactory } from './cluster-store'
 import { type CustomKind, customKinds, kindOfPlural, pluralOf } from './object-path'
 import type { ObjectTable } from './table'

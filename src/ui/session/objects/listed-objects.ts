@@ -1,6 +1,6 @@
 // Finds objects of any kind in the page's tables.
-import { type KubeObject, keyOf } from '../../../api/object'
-import { isSystemNamespace } from '../../../lab/spec/system-namespaces'
+import { type KubeObject, keyOf } from '#engine/api/object'
+import { isSystemNamespace } from '#engine/lab/spec/system-namespaces'
 import type { ClusterStore } from './cluster-store'
 import { groupKindOf, kindOfPlural, partsOfPath, typedKeyOf } from './object-path'
 import { ObjectTable } from './table'

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { ApiResponse } from '../../../client/request'
-import type { Transport } from '../../../client/transport'
-import type { LabState } from '../../../lab/state'
+import type { ApiResponse } from '#engine/client/request'
+import type { Transport } from '#engine/client/transport'
+import type { LabState } from '#engine/lab/state'
 import { sessionFixture } from '../owners/session-fixture'
 import { MetricsQuery, REAL_CLUSTER_LIMITS, SIMULATOR_LIMITS } from './metrics-query'
 

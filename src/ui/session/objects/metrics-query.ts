@@ -1,10 +1,10 @@
 // Polls one path of metrics.k8s.io, which has no watch.
-import type { Status } from '../../../api/generated/meta-v1'
-import { parseQuantity, quantityMilliValue, quantityValue } from '../../../api/machinery/quantity'
-import type { NodeMetrics, PodMetrics, ResourceUsage } from '../../../api/metrics'
-import { keyOf } from '../../../api/object'
-import type { ApiResponse } from '../../../client/request'
-import type { Transport } from '../../../client/transport'
+import type { Status } from '#engine/api/generated/meta-v1'
+import { parseQuantity, quantityMilliValue, quantityValue } from '#engine/api/machinery/quantity'
+import type { NodeMetrics, PodMetrics, ResourceUsage } from '#engine/api/metrics'
+import { keyOf } from '#engine/api/object'
+import type { ApiResponse } from '#engine/client/request'
+import type { Transport } from '#engine/client/transport'
 import { isUp, type LabStore } from '../engine/lab-store'
 import type { Derived } from '../sources/derive'
 

@@ -1,8 +1,8 @@
 // The page's reads of resource usage, from the same API as `kubectl top`.
 import { useMemo } from 'react'
-import { NODEMETRICS, PODMETRICS } from '../../../api/metrics'
-import { resourcePath } from '../../../api/object'
-import { PODS } from '../../../api/resources'
+import { NODEMETRICS, PODMETRICS } from '#engine/api/metrics'
+import { resourcePath } from '#engine/api/object'
+import { PODS } from '#engine/api/resources'
 import { supports } from '../capabilities'
 import { useSession } from '../owners/contexts'
 import type { Session } from '../owners/session'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Namespace, Pod } from '../../../api/generated/core-v1'
-import { PODS } from '../../../api/resources'
+import type { Namespace, Pod } from '#engine/api/generated/core-v1'
+import { PODS } from '#engine/api/resources'
 import { emptyTables } from '../owners/session-fixture'
 import { MutableSource } from '../sources/mutable-source'
 import type { ClusterStore } from './cluster-store'

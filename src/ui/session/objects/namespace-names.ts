@@ -1,4 +1,4 @@
-import { PODS } from '../../../api/resources'
+import { PODS } from '#engine/api/resources'
 import { type Derived, derive } from '../sources/derive'
 import type { ClusterStore } from './cluster-store'
 import { accessTo } from './kind-access'

@@ -1,6 +1,6 @@
-import type { Pod } from '../../../api/generated/core-v1'
-import type { KubeObject } from '../../../api/object'
-import { isSystemNamespace } from '../../../lab/spec/system-namespaces'
+import type { Pod } from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
+import { isSystemNamespace } from '#engine/lab/spec/system-namespaces'
 import { ObjectTable } from './table'
 
 /** The page doesn't name Events. Built-in objects of the others have names such as `edit`. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { API_GROUPS } from '../../../api/machinery/discovery'
-import type { KubeObject } from '../../../api/object'
+import { API_GROUPS } from '#engine/api/machinery/discovery'
+import type { KubeObject } from '#engine/api/object'
 import {
   kindOfPlural,
   kindTitle,

@@ -1,9 +1,9 @@
 // Converts between API objects, their API paths and the page's subjects.
-import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1'
-import { pluralOf } from '../../../api/machinery/plural'
-import { type KubeObject, keyOf, type ResourceRef, resourcePath } from '../../../api/object'
-import { builtInKinds } from '../../../explain/references/object-type'
-import type { ObjectsTarget } from '../../../lab/lessons/stage-direction'
+import type { CustomResourceDefinition } from '#engine/api/generated/apiextensions-v1'
+import { pluralOf } from '#engine/api/machinery/plural'
+import { type KubeObject, keyOf, type ResourceRef, resourcePath } from '#engine/api/object'
+import { builtInKinds } from '#engine/explain/references/object-type'
+import type { ObjectsTarget } from '#engine/lab/lessons/stage-direction'
 import type { Subject } from '../subject'
 
 export { pluralOf }

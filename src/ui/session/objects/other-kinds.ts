@@ -1,6 +1,6 @@
 // Watches the kinds that a user can create, but that only the App view shows.
-import { API_GROUPS } from '../../../api/machinery/discovery'
-import type { ResourceRef } from '../../../api/object'
+import { API_GROUPS } from '#engine/api/machinery/discovery'
+import type { ResourceRef } from '#engine/api/object'
 import {
   BACKENDTLSPOLICIES,
   GATEWAYCLASSES,
@@ -8,7 +8,7 @@ import {
   GRPCROUTES,
   HTTPROUTES,
   REFERENCEGRANTS,
-} from '../../../api/resources'
+} from '#engine/api/resources'
 import { perSession } from '../owners/stores'
 import { reflectInto } from './lazy-reflectors'
 

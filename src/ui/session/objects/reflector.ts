@@ -1,14 +1,14 @@
 // The page's counterpart of client-go's `Reflector.ListAndWatch`.
-import type { ListMeta, Status } from '../../../api/generated/meta-v1'
+import type { ListMeta, Status } from '#engine/api/generated/meta-v1'
 import {
   apiVersionOf,
   type KubeObject,
   keyOf,
   type ResourceRef,
   resourcePath,
-} from '../../../api/object'
-import type { ApiResponse, WatchEvent } from '../../../client/request'
-import type { Transport, WatchHandle } from '../../../client/transport'
+} from '#engine/api/object'
+import type { ApiResponse, WatchEvent } from '#engine/client/request'
+import type { Transport, WatchHandle } from '#engine/client/transport'
 
 /** The store that a reflector keeps in sync. */
 export interface ReflectorSink<T extends KubeObject> {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Transport } from '../../../client/transport'
-import type { EtcdState } from '../../../lab/state'
+import type { Transport } from '#engine/client/transport'
+import type { EtcdState } from '#engine/lab/state'
 import { relistAfterRestore } from './relist-after-restore'
 
 it.each([5, 600])('reports a closed watch as expired once the log has restarted at %d', (index) => {

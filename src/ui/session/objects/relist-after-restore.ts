@@ -1,5 +1,5 @@
-import type { Transport } from '../../../client/transport'
-import type { LabState } from '../../../lab/state'
+import type { Transport } from '#engine/client/transport'
+import type { LabState } from '#engine/lab/state'
 
 interface LabSource {
   get(): Pick<LabState, 'etcd'> | undefined

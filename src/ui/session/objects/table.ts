@@ -1,4 +1,4 @@
-import { type KubeObject, keyOf } from '../../../api/object'
+import { type KubeObject, keyOf } from '#engine/api/object'
 
 type Listener = () => void
 

@@ -1,9 +1,9 @@
 // What features offer to each other. They can't import each other, so they get it from their page.
-import type { KubeObject } from '../../../api/object'
-import type { Problem } from '../../../lessons/format/lesson'
-import type { LeftOutFile } from '../../../transfer/app/left-out'
-import type { Edits } from '../../../what-if/fixes/changes'
-import type { Folder } from '../../../workshops/format/files'
+import type { KubeObject } from '#engine/api/object'
+import type { LeftOutFile } from '#engine/import-export/app/left-out'
+import type { Problem } from '#teaching/lessons/format/lesson'
+import type { Edits } from '#teaching/what-if/fixes/changes'
+import type { Folder } from '#teaching/workshops/format/files'
 import type { Subject } from '../subject'
 
 /** `app/create-page.ts` supplies these. */

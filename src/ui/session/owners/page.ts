@@ -1,4 +1,4 @@
-import type { StartEngine } from '../../../hosts/engine/client'
+import type { StartEngine } from '#hosts/worker/client'
 import { type PageStorage, storageInBrowser, storageOfExample } from '../../base/page-storage'
 import type { Editor, Features, StageCommands } from './features'
 import { Owner } from './owner'

@@ -1,5 +1,5 @@
-import { defaultSpec } from '../../../lab/spec/spec'
-import type { LabState } from '../../../lab/state'
+import { defaultSpec } from '#engine/lab/spec/spec'
+import type { LabState } from '#engine/lab/state'
 import type { ClusterTables } from '../objects/cluster-store'
 import { typedKeyOf } from '../objects/object-path'
 import { ObjectTable } from '../objects/table'

@@ -1,7 +1,7 @@
 // Defines the state of a page, a run or a session. A definition holds nothing: it is a function that
 // returns its owner's own value.
 import { createStore, type ExtractState, type StoreApi, useStore } from 'zustand'
-import { jsonEqual } from '../../../std/json-equal'
+import { jsonEqual } from '#engine/std/json-equal'
 import type { SettingName, Settings } from '../../base/saved-data'
 import { derive, type Source } from '../sources/derive'
 import { usePage, useRun, useSession } from './contexts'

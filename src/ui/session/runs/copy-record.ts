@@ -1,4 +1,4 @@
-import type { CopyResult } from '../../../transfer/copy/plan'
+import type { CopyResult } from '#engine/import-export/copy/plan'
 
 /** The report on a copy of a real cluster. It is stored and shared with the copy's run. */
 export interface CopyRecord extends CopyResult {

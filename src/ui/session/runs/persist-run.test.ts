@@ -1,9 +1,9 @@
 // @vitest-environment jsdom
 import 'fake-indexeddb/auto'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { KubeObject } from '../../../api/object'
-import { Engine } from '../../../hosts/engine/engine'
-import { defaultSpec } from '../../../lab/spec/spec'
+import type { KubeObject } from '#engine/api/object'
+import { defaultSpec } from '#engine/lab/spec/spec'
+import { Engine } from '#hosts/worker/engine'
 import { openSession } from '../open-session'
 import type { Page } from '../owners/page'
 import { Run } from '../owners/run'

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../../lab/runs/outcome'
+import type { Outcome } from '#engine/lab/runs/outcome'
 import { canWriteSettings } from '../../base/saved-data'
 import { isUp } from '../engine/lab-store'
 import type { Page } from '../owners/page'

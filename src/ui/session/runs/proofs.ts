@@ -1,7 +1,7 @@
 // The runs that prove a student's steps. They are snapshots, stored apart from the runs that tabs write
 // and that the Runs dialog lists, so nothing that continues, replaces or deletes a run affects them.
 import { delMany, getMany, keys, set } from 'idb-keyval'
-import type { RunFile } from '../../../lab/runs/run-file'
+import type { RunFile } from '#engine/lab/runs/run-file'
 import { store } from './storage'
 
 /** A run at a moment when the student had solved a step in it. */

@@ -1,7 +1,7 @@
 // A rewind shows an earlier moment of a run in a second session, while the present one is paused.
-import type { RecordingPlan } from '../../../lab/runs/moment'
-import { type Input, isSpeed, type RunHistory } from '../../../lab/runs/run'
-import type { ClusterSpec } from '../../../lab/spec/spec'
+import type { RecordingPlan } from '#engine/lab/runs/moment'
+import { type Input, isSpeed, type RunHistory } from '#engine/lab/runs/run'
+import type { ClusterSpec } from '#engine/lab/spec/spec'
 import type { Speed } from '../engine/clock-mode'
 import { openSession } from '../open-session'
 import type { Run } from '../owners/run'

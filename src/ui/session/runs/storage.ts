@@ -20,11 +20,11 @@ import {
   setMany,
   type UseStore,
 } from 'idb-keyval'
-import type { KubeObject } from '../../../api/object'
-import type { Build } from '../../../lab/runs/build'
-import type { FinalState, Outcome } from '../../../lab/runs/outcome'
-import type { Input, RunHistory } from '../../../lab/runs/run'
-import type { ClusterSpec } from '../../../lab/spec/spec'
+import type { KubeObject } from '#engine/api/object'
+import type { Build } from '#engine/lab/runs/build'
+import type { FinalState, Outcome } from '#engine/lab/runs/outcome'
+import type { Input, RunHistory } from '#engine/lab/runs/run'
+import type { ClusterSpec } from '#engine/lab/spec/spec'
 import { isEmbedded } from '../../base/modes/embedded'
 import { storageKey, storageName } from '../../base/saved-data'
 import type { Subject } from '../subject'

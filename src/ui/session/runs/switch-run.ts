@@ -1,6 +1,6 @@
 // Replaces a page's run with another.
 
-import { type ClusterSpec, renewSpec } from '../../../lab/spec/spec'
+import { type ClusterSpec, renewSpec } from '#engine/lab/spec/spec'
 import { randomUuid } from '../../base/random-uuid'
 import { openSession } from '../open-session'
 import type { Page } from '../owners/page'

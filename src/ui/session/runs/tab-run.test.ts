@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 import 'fake-indexeddb/auto'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { KubeObject } from '../../../api/object'
-import { defaultSpec, newClusterDefaults } from '../../../lab/spec/spec'
+import type { KubeObject } from '#engine/api/object'
+import { defaultSpec, newClusterDefaults } from '#engine/lab/spec/spec'
 import { LocksFixture } from './locks-fixture'
 import { findRun, putRun, type StoredRun } from './storage'
 import { deleteRunIfUnlocked, ENGINE_VERSION, resolveRunStart, setTabRunId } from './tab-run'

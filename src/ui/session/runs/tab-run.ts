@@ -1,12 +1,7 @@
 // Decides which run a tab starts with, and holds the lock that makes the tab its only writer.
 
-import { type RunHistory, withoutHistory } from '../../../lab/runs/run'
-import {
-  type ClusterSpec,
-  defaultSpec,
-  newClusterDefaults,
-  renewSpec,
-} from '../../../lab/spec/spec'
+import { type RunHistory, withoutHistory } from '#engine/lab/runs/run'
+import { type ClusterSpec, defaultSpec, newClusterDefaults, renewSpec } from '#engine/lab/spec/spec'
 import { isEmbedded } from '../../base/modes/embedded'
 import { randomUuid } from '../../base/random-uuid'
 import { readSetting, storageKey, storageName } from '../../base/saved-data'

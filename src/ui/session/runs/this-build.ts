@@ -1,4 +1,4 @@
-import type { Build } from '../../../lab/runs/build'
+import type { Build } from '#engine/lab/runs/build'
 
 /** The bundler writes both values into the page. */
 export const THIS_BUILD: Build = {

@@ -1,5 +1,5 @@
 // The number of a run's workers, which differs from its spec once one is added or removed.
-import type { RecordedRun } from '../../../lab/runs/run'
+import type { RecordedRun } from '#engine/lab/runs/run'
 import type { Session } from '../owners/session'
 
 /** Undefined until the cluster has started. */

@@ -1,4 +1,4 @@
-import { parseGitHubUrl } from '../../../std/github-url'
+import { parseGitHubUrl } from '#engine/std/github-url'
 
 /** Where the user is in a workshop. It is stored with the run, and the workshop's files beside the runs. */
 export interface WorkshopProgress {

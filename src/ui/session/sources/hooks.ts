@@ -1,6 +1,6 @@
 import { type DependencyList, useCallback, useMemo, useSyncExternalStore } from 'react'
-import type { KubeObject } from '../../../api/object'
-import type { LabState } from '../../../lab/state'
+import type { KubeObject } from '#engine/api/object'
+import type { LabState } from '#engine/lab/state'
 import type { ObjectTable } from '../objects/table'
 import { useSession } from '../owners/contexts'
 import { type Derived, derive, type Source } from './derive'

@@ -1,7 +1,7 @@
 // The state of the page's lesson. The Lesson tab, the spoilers and the stage's direction are computed
 // from it. Only `ui/lessons` changes it.
-import type { StepStatus } from '../../../lab/lessons/lesson-step'
-import type { Lesson, Problem, Step } from '../../../lessons/format/lesson'
+import type { StepStatus } from '#engine/lab/lessons/lesson-step'
+import type { Lesson, Problem, Step } from '#teaching/lessons/format/lesson'
 import { isEmbedded } from '../../base/modes/embedded'
 import { storageInBrowser } from '../../base/page-storage'
 import { storageKey } from '../../base/saved-data'

@@ -1,4 +1,4 @@
-import type { Workshop } from '../../../workshops/format/workshop'
+import type { Workshop } from '#teaching/workshops/format/workshop'
 import type { Page } from '../owners/page'
 import type { Run } from '../owners/run'
 import { runStore } from '../owners/stores'

@@ -1,8 +1,8 @@
 // What the page hides so that a learner can work it out. `kinds/symptoms.ts` reduces the stage's
 // views to what remains.
 
-import type { HiddenReason } from '../../../client/connection'
-import { hiddenReasonTexts } from '../../../lab/explanations/hidden-reasons'
+import type { HiddenReason } from '#engine/client/connection'
+import { hiddenReasonTexts } from '#engine/lab/explanations/hidden-reasons'
 import type { Page } from '../owners/page'
 import { computedStore, pageStore } from '../owners/stores'
 import { notify } from '../view/ui-state'

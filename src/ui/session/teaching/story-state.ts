@@ -1,4 +1,4 @@
-import type { Place, StoryAnchor, StoryRequest } from '../../../lab/explanations/story'
+import type { Place, StoryAnchor, StoryRequest } from '#engine/lab/explanations/story'
 import { pageStore } from '../owners/stores'
 import { raisePanel } from '../view/panel-order'
 import { hidesExplanations, spoilersStore, unlessHidden } from './spoilers'

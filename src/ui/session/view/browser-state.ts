@@ -1,4 +1,4 @@
-import type { BrowserState } from '../../../lab/traffic/browser'
+import type { BrowserState } from '#engine/lab/traffic/browser'
 import { pageStore, perSession, sessionStore } from '../owners/stores'
 import { derive } from '../sources/derive'
 

@@ -6,7 +6,7 @@ import type {
   RuleMark,
   StageDirection,
   StageTarget,
-} from '../../../lab/lessons/stage-direction'
+} from '#engine/lab/lessons/stage-direction'
 import type { Page } from '../owners/page'
 import { pageStore } from '../owners/stores'
 import { shareStructure } from '../sources/structural-sharing'

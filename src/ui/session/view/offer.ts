@@ -1,6 +1,6 @@
 // What features offer to the narrator. It shows the most urgent message, and lists the others.
 import { type ReactNode, useEffect, useId, useLayoutEffect } from 'react'
-import type { CaptionTone } from '../../../lab/explanations/caption'
+import type { CaptionTone } from '#engine/lab/explanations/caption'
 import { usePage } from '../owners/contexts'
 import { pageStore } from '../owners/stores'
 import type { Subject } from '../subject'

@@ -1,7 +1,7 @@
 // What the terminal points at on the stage: the objects that kubectl printed, and the pods of open streams.
 
 import { useSyncExternalStore } from 'react'
-import type { PodStream } from '../../../client/connection'
+import type { PodStream } from '#engine/client/connection'
 import { useSession } from '../owners/contexts'
 import { perSession, sessionStore } from '../owners/stores'
 import { deriveAsIs } from '../sources/derive'

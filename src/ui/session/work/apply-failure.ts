@@ -1,4 +1,4 @@
-import type { ActionId } from '../../../sim/actions'
+import type { ActionId } from '#engine/sim/actions'
 import { sessionStore } from '../owners/stores'
 
 interface ApplyFailureState {

@@ -1,4 +1,4 @@
-import type { TrafficResponse } from '../../../lab/commands/commands'
+import type { TrafficResponse } from '#engine/lab/commands/commands'
 import { sessionStore } from '../owners/stores'
 import type { Subject } from '../subject'
 

@@ -1,8 +1,8 @@
 // The state that the manifest editor shares with the views of the app's graph.
 
-import type { KubeObject } from '../../../api/object'
-import type { CloseUp } from '../../../lab/lessons/stage-direction'
-import type { LineEdit } from '../../../manifest/protocol'
+import type { KubeObject } from '#engine/api/object'
+import type { CloseUp } from '#engine/lab/lessons/stage-direction'
+import type { LineEdit } from '#manifest/protocol'
 import { perSession } from '../owners/stores'
 import { derive } from '../sources/derive'
 import { MutableSource } from '../sources/mutable-source'

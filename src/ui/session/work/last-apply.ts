@@ -1,4 +1,4 @@
-import type { LastApply } from '../../../transfer/remedies/obstacle'
+import type { LastApply } from '#engine/import-export/remedies/obstacle'
 import { perSession, runStore } from '../owners/stores'
 import { MutableSource } from '../sources/mutable-source'
 

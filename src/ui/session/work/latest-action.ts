@@ -1,5 +1,5 @@
 // Relates the page's notices and offers to the engine's actions.
-import type { ActionId } from '../../../sim/actions'
+import type { ActionId } from '#engine/sim/actions'
 import type { Session } from '../owners/session'
 import { perSession, sessionStore } from '../owners/stores'
 import { useLab } from '../sources/hooks'

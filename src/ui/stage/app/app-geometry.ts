@@ -1,4 +1,4 @@
-import { groupBy } from '../../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
 import type { Rect } from '../../base/rect'
 import { relationSubject } from '../../kinds/graph/relation-subject'
 import type { GraphSource } from '../../kinds/graph/source'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Relation } from '../../../explain/references/reference'
-import type { RequestRoute } from '../../../lab/traffic/requests'
+import type { Relation } from '#engine/explain/references/reference'
+import type { RequestRoute } from '#engine/lab/traffic/requests'
 import type { GraphEdge, GraphNode, NodeRole } from '../../kinds/graph/graph'
 import { appMap } from './app-map'
 import { groupsOf, unfoldedNodes } from './groups'

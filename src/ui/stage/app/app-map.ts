@@ -1,9 +1,9 @@
 // Turns the app's graph into the cards and links that the view lays out and draws.
 
-import type { Relation } from '../../../explain/references/reference'
-import type { Entrance } from '../../../lab/entrances/entrances'
-import { groupBy } from '../../../std/group-by'
-import { shortenEnd } from '../../../std/shorten'
+import type { Relation } from '#engine/explain/references/reference'
+import type { Entrance } from '#engine/lab/entrances/entrances'
+import { groupBy } from '#engine/std/group-by'
+import { shortenEnd } from '#engine/std/shorten'
 import type { AppGraph, GraphEdge, GraphNode, Problem } from '../../kinds/graph/graph'
 import { releaseKey } from '../../kinds/graph/releases'
 import { accessRoles } from './access-roles'

@@ -1,6 +1,6 @@
 import './app.css'
 import { Suspense, useCallback, useMemo } from 'react'
-import { PODS } from '../../../api/resources'
+import { PODS } from '#engine/api/resources'
 import { lazyComponent } from '../../base/loading/lazy-component'
 import { isEmbedded } from '../../base/modes/embedded'
 import { formatCount } from '../../base/words'

@@ -1,6 +1,6 @@
 // What the cards of all objects share.
 import { useMemo, useSyncExternalStore } from 'react'
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import { widthOf } from '../../base/text-width'
 import { type GraphNode, objectAttribute } from '../../kinds/graph/graph'
 import { graphOf } from '../../kinds/graph/source'

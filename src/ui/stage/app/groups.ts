@@ -1,4 +1,4 @@
-import { groupBy } from '../../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
 import type { AppGraph, GraphNode } from '../../kinds/graph/graph'
 import { runStore } from '../../session/owners/stores'
 import { endsOf, neighborsIn } from './layout/order'

@@ -1,6 +1,6 @@
 import '../cards/machine.css'
 import { useState } from 'react'
-import type { MachineState } from '../../../lab/state'
+import type { MachineState } from '#engine/lab/state'
 import { useMachine } from '../../marks/machine-hooks'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { useLab } from '../../session/sources/hooks'

@@ -1,5 +1,5 @@
-import type { RequestRoute } from '../../../lab/traffic/requests'
-import { groupBy } from '../../../std/group-by'
+import type { RequestRoute } from '#engine/lab/traffic/requests'
+import { groupBy } from '#engine/std/group-by'
 import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
 import { type AppLink, VISITORS } from './app-map'
 import { carriesRequests } from './layout/map'

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
-import type { KubeObject } from '../../../api/object'
-import { markedRemarksOf, shortText } from '../../../lab/diagnosis/text'
+import type { KubeObject } from '#engine/api/object'
+import { markedRemarksOf, shortText } from '#engine/lab/diagnosis/text'
 import { capitalize } from '../../base/words'
 import { CorrectionButton, useCorrection } from '../../commands/correction-button'
 import { statusOf, summaryOf } from '../../kinds/built-in-kinds'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { RequestCount, RequestOutcome } from '../../../lab/traffic/requests'
+import type { RequestCount, RequestOutcome } from '#engine/lab/traffic/requests'
 import { sufferingIn } from './trouble'
 
 // Each workload, its pod and its Service have the same name. Only `web` has an optional call.

@@ -1,5 +1,5 @@
 // Finds the workloads that suffer from another's failure, in the engine's request counts.
-import type { RequestCount } from '../../../lab/traffic/requests'
+import type { RequestCount } from '#engine/lab/traffic/requests'
 import type { GraphEdge } from '../../kinds/graph/graph'
 
 /** A failure begins at a workload that is `down`, and spreads to those that are `suffering`. */

@@ -1,5 +1,5 @@
 import { useMemo, useSyncExternalStore } from 'react'
-import { isDown } from '../../../lab/diagnosis/alarms'
+import { isDown } from '#engine/lab/diagnosis/alarms'
 import { kindOf } from '../../kinds/built-in-kinds'
 import { diagnosisOf, entryFor } from '../../kinds/cluster/diagnosis'
 import { viewsOf } from '../../kinds/cluster/views'

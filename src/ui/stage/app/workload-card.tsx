@@ -1,6 +1,6 @@
 import { memo, useMemo } from 'react'
-import type { ReplicaSet } from '../../../api/generated/apps-v1'
-import { PODS } from '../../../api/resources'
+import type { ReplicaSet } from '#engine/api/generated/apps-v1'
+import { PODS } from '#engine/api/resources'
 import { widthOf } from '../../base/text-width'
 import { statusWithoutRelated, summaryOf } from '../../kinds/built-in-kinds'
 import { podMatcher } from '../../kinds/cluster/matcher'

@@ -1,7 +1,7 @@
 import './machine.css'
 import { ServerCog } from 'lucide-react'
 import { memo } from 'react'
-import { NODES, PODS } from '../../../api/resources'
+import { NODES, PODS } from '#engine/api/resources'
 import { shorten } from '../../base/text-width'
 import { formatCount } from '../../base/words'
 import { useBlindSpot } from '../../kinds/cluster/visibility'

@@ -1,7 +1,7 @@
 import './machine.css'
 import { CloudCog, Eye, EyeOff } from 'lucide-react'
 import { memo } from 'react'
-import { managedOf } from '../../../lab/spec/spec'
+import { managedOf } from '#engine/lab/spec/spec'
 import { managerName } from '../../kinds/cluster/provider'
 import { useSession } from '../../session/owners/contexts'
 import { curtainStore } from '../../session/view/curtain-state'

@@ -2,7 +2,7 @@
 import './machine.css'
 import './components.css'
 import { ChevronDown, ChevronUp, Crown } from 'lucide-react'
-import { quorumOf } from '../../../lab/quorum'
+import { quorumOf } from '#engine/lab/quorum'
 import { componentCatalog } from '../../kinds/machine/component-catalog'
 import { componentNames } from '../../kinds/machine/components'
 import { useLab } from '../../session/sources/hooks'

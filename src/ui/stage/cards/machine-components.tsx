@@ -1,5 +1,5 @@
 import './components.css'
-import type { MachineState } from '../../../lab/state'
+import type { MachineState } from '#engine/lab/state'
 import type { ComponentId } from '../../kinds/machine/component-catalog'
 import type { ComponentStatus } from '../../kinds/machine/components'
 import { etcdStatus, nodeComponentStatus } from '../../kinds/machine/components'

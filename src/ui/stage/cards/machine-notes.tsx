@@ -1,6 +1,6 @@
 // The quiet facts of a machine's card, which appear only while they matter.
 
-import { PODS } from '../../../api/resources'
+import { PODS } from '#engine/api/resources'
 import { useBlindSpot } from '../../kinds/cluster/visibility'
 import { cpuText, memoryText } from '../../kinds/machine/capacity'
 import { isEtcdSteady } from '../../kinds/machine/etcd'

@@ -1,5 +1,5 @@
 import { Power } from 'lucide-react'
-import type { MachineState } from '../../../lab/state'
+import type { MachineState } from '#engine/lab/state'
 import { powerOff, powerOn } from '../../commands/machines/machine-commands'
 import { supports } from '../../session/capabilities'
 import { useSession } from '../../session/owners/contexts'

@@ -1,10 +1,10 @@
 // Collects what a machine's card says besides the machine's own view.
 
 import { useSyncExternalStore } from 'react'
-import { traitsOf } from '../../../lab/diagnosis/causes'
-import { entryOf, machineId } from '../../../lab/diagnosis/diagnosis'
-import { shortText } from '../../../lab/diagnosis/text'
-import type { MachineState } from '../../../lab/state'
+import { traitsOf } from '#engine/lab/diagnosis/causes'
+import { entryOf, machineId } from '#engine/lab/diagnosis/diagnosis'
+import { shortText } from '#engine/lab/diagnosis/text'
+import type { MachineState } from '#engine/lab/state'
 import { durationText, SECOND } from '../../base/time'
 import { diagnosisOf } from '../../kinds/cluster/diagnosis'
 import { viewsOf } from '../../kinds/cluster/views'

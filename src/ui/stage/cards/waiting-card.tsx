@@ -1,7 +1,7 @@
 import './waiting.css'
 import type { CSSProperties } from 'react'
 import { memo } from 'react'
-import { keyOf } from '../../../api/object'
+import { keyOf } from '#engine/api/object'
 import type { Rect } from '../../base/rect'
 import { pixelWidth } from '../../base/text-width'
 import { waitingReasons } from '../../kinds/pod/waiting'

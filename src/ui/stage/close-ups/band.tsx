@@ -1,7 +1,7 @@
 import './close-up.css'
 import { useState } from 'react'
-import type { CloseUp } from '../../../lab/lessons/stage-direction'
-import { jsonEqual } from '../../../std/json-equal'
+import type { CloseUp } from '#engine/lab/lessons/stage-direction'
+import { jsonEqual } from '#engine/std/json-equal'
 import { OPENED_COMPONENTS } from '../../session/view/direction-state'
 import { CloseUpFrame } from './frame'
 

@@ -1,5 +1,5 @@
 import { type ComponentType, createElement, type ReactNode } from 'react'
-import type { CloseUp } from '../../../lab/lessons/stage-direction'
+import type { CloseUp } from '#engine/lab/lessons/stage-direction'
 import { lazyComponent } from '../../base/loading/lazy-component'
 
 export interface CloseUpProps<Kind extends CloseUp['kind'] = CloseUp['kind']> {

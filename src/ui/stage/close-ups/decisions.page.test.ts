@@ -1,7 +1,7 @@
 // Compares the close-ups of the controllers and the scheduler with the engine.
 import { expect, it } from 'vitest'
-import type { PodInspection } from '../../../lab/inspections/inspection'
-import type { CloseUp } from '../../../lab/lessons/stage-direction'
+import type { PodInspection } from '#engine/lab/inspections/inspection'
+import type { CloseUp } from '#engine/lab/lessons/stage-direction'
 import { renderPage } from '../../../testing/page/page'
 import { setExercise } from '../../session/teaching/spoilers'
 import { openCloseUp } from '../../session/view/direction-state'

@@ -21,8 +21,8 @@ import {
   useRef,
   useState,
 } from 'react'
-import type { CloseUp } from '../../../lab/lessons/stage-direction'
-import { jsonEqual } from '../../../std/json-equal'
+import type { CloseUp } from '#engine/lab/lessons/stage-direction'
+import { jsonEqual } from '#engine/std/json-equal'
 import { CloseButton } from '../../base/controls/close-button'
 import { IconButton } from '../../base/controls/icon-button'
 import { ErrorBoundary } from '../../base/loading/error-boundary'

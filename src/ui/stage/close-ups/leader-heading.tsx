@@ -1,8 +1,8 @@
 // The title line of the two components that elect a leader, and work on one object at a time.
 import { use } from 'react'
-import type { KubeObject } from '../../../api/object'
-import { distinctName } from '../../../lab/explanations/distinct-names'
-import type { CloseUp } from '../../../lab/lessons/stage-direction'
+import type { KubeObject } from '#engine/api/object'
+import { distinctName } from '#engine/lab/explanations/distinct-names'
+import type { CloseUp } from '#engine/lab/lessons/stage-direction'
 import { targetOfObject } from '../../session/objects/object-path'
 import { useSession } from '../../session/owners/contexts'
 import { Chooser, FrameContext, Status } from './parts'

@@ -1,8 +1,8 @@
 // The parts of the close-ups that draw one API object.
 import { use } from 'react'
-import type { KubeObject } from '../../../api/object'
-import { distinctName } from '../../../lab/explanations/distinct-names'
-import type { ObjectsTarget } from '../../../lab/lessons/stage-direction'
+import type { KubeObject } from '#engine/api/object'
+import { distinctName } from '#engine/lab/explanations/distinct-names'
+import type { ObjectsTarget } from '#engine/lab/lessons/stage-direction'
 import { useNameIndex } from '../../kinds/objects/name-index'
 import { useSession } from '../../session/owners/contexts'
 import { useValue } from '../../session/sources/hooks'

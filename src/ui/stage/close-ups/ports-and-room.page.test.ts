@@ -1,7 +1,7 @@
 // Opens the close-ups of the scheduler and of a Service with each of their marks.
 import { expect, it } from 'vitest'
-import type { CloseUpParts, Mark } from '../../../lab/lessons/mark'
-import type { CloseUp } from '../../../lab/lessons/stage-direction'
+import type { CloseUpParts, Mark } from '#engine/lab/lessons/mark'
+import type { CloseUp } from '#engine/lab/lessons/stage-direction'
 import { renderPage } from '../../../testing/page/page'
 import { setExercise } from '../../session/teaching/spoilers'
 import { openCloseUp } from '../../session/view/direction-state'

@@ -1,7 +1,7 @@
 import './disks.css'
 import { HardDrive, Network } from 'lucide-react'
 import { memo } from 'react'
-import { countdownText } from '../../../lab/explanations/caption'
+import { countdownText } from '#engine/lab/explanations/caption'
 import { objectMatcher } from '../../kinds/cluster/matcher'
 import type { Disk } from '../../kinds/storage/disks'
 import { diskMismatch } from '../../kinds/storage/mismatch'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Service } from '../../../api/generated/core-v1'
-import type { EntryPoint } from '../../../lab/entrances/entry-points'
+import type { Service } from '#engine/api/generated/core-v1'
+import type { EntryPoint } from '#engine/lab/entrances/entry-points'
 import { doorNameOf } from './door-names'
 
 const services = [

@@ -1,8 +1,8 @@
 // Names the ways into a cluster.
 
-import type { Service } from '../../../api/generated/core-v1'
-import { balancerAddresses } from '../../../lab/entrances/addresses'
-import type { EntryPoint } from '../../../lab/entrances/entry-points'
+import type { Service } from '#engine/api/generated/core-v1'
+import { balancerAddresses } from '#engine/lab/entrances/addresses'
+import type { EntryPoint } from '#engine/lab/entrances/entry-points'
 import { isBalancerProxy } from '../../kinds/service/traffic-model'
 import { originOf } from './origin'
 

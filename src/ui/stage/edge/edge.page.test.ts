@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { presets } from '../../../lab/spec/presets'
+import { presets } from '#engine/lab/spec/presets'
 import { web } from '../../../testing/page/manifests'
 import { renderPage } from '../../../testing/page/page'
 

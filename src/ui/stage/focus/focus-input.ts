@@ -5,8 +5,8 @@ import {
   type ComponentId,
   componentIds,
   type StageTarget,
-} from '../../../lab/lessons/stage-direction'
-import { matchesMachine } from '../../../lab/lessons/stage-targets'
+} from '#engine/lab/lessons/stage-direction'
+import { matchesMachine } from '#engine/lab/lessons/stage-targets'
 import type { TrafficInput } from '../layout/service-row'
 import { PHONE_WIDTH } from '../layout/sizes'
 import type { StageInput } from '../layout/stage-layout'

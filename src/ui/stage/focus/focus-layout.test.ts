@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { StageTarget } from '../../../lab/lessons/stage-direction'
+import type { StageTarget } from '#engine/lab/lessons/stage-direction'
 import { overlaps } from '../../base/rect'
 import type { StageInput } from '../layout/stage-layout'
 import type { ChainOutline } from '../layout/workload-cards'

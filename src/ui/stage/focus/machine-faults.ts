@@ -1,7 +1,7 @@
 // Finds the machines that need a full card. That must also work while the diagnosis is hidden.
-import { entryOf, machineId } from '../../../lab/diagnosis/diagnosis'
-import { actsAsWorker } from '../../../lab/machine-roles'
-import type { MachineState } from '../../../lab/state'
+import { entryOf, machineId } from '#engine/lab/diagnosis/diagnosis'
+import { actsAsWorker } from '#engine/lab/machine-roles'
+import type { MachineState } from '#engine/lab/state'
 import { viewsOf } from '../../kinds/cluster/views'
 import { nodeComponentStatus } from '../../kinds/machine/components'
 import { isEtcdSteady } from '../../kinds/machine/etcd'

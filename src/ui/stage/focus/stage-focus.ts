@@ -1,5 +1,5 @@
 // Decides whether a focus reduces Machines, or only dims the rest of the namespaces' frames.
-import { resolveResource } from '../../../lab/lessons/stage-targets'
+import { resolveResource } from '#engine/lab/lessons/stage-targets'
 import { type Focus, focusOf } from '../../kinds/cluster/focus'
 import { framedNamespacesOf } from '../../kinds/cluster/namespaces'
 import { isSystemNamespace } from '../../kinds/objects/system-namespaces'

@@ -1,4 +1,4 @@
-import type { HorizontalPodAutoscaler } from '../../../api/generated/autoscaling-v2'
+import type { HorizontalPodAutoscaler } from '#engine/api/generated/autoscaling-v2'
 import { fitText } from '../../base/text-width'
 import { loadText, targetsText } from '../../kinds/load/autoscaler-outlook'
 import { useAutoscaler } from '../../marks/autoscaler-hooks'

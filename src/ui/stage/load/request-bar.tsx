@@ -1,6 +1,6 @@
 import './load.css'
-import { isPodTerminal } from '../../../api/machinery/pod-phase'
-import { keyOf } from '../../../api/object'
+import { keyOf } from '#engine/api/object'
+import { isPodTerminal } from '#engine/api/workloads/pod-phase'
 import { viewsOf } from '../../kinds/cluster/views'
 import { type RequestShares, requestShares } from '../../kinds/load/request-shares'
 import type { Resource } from '../../kinds/load/usage'

@@ -1,5 +1,5 @@
 import './load.css'
-import { PODS } from '../../../api/resources'
+import { PODS } from '#engine/api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
 import { useBlindSpot } from '../../kinds/cluster/visibility'
 import { type Resource, usageText } from '../../kinds/load/usage'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { LinkMessage } from '../../../lab/inspections/inspection'
+import type { LinkMessage } from '#engine/lab/inspections/inspection'
 import { InFlightMessages } from './in-flight-messages'
 
 it('is at rest once its messages have caught up with a paused clock', () => {

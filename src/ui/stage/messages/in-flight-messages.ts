@@ -1,4 +1,4 @@
-import type { LinkMessage } from '../../../lab/inspections/inspection'
+import type { LinkMessage } from '#engine/lab/inspections/inspection'
 
 /** A message that is being animated. `progress` is the fraction of its path that it has covered. */
 export interface DrawnMessage {

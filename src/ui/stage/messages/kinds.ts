@@ -1,4 +1,4 @@
-import type { MessageKind } from '../../../lab/inspections/inspection'
+import type { MessageKind } from '#engine/lab/inspections/inspection'
 import type { Palette } from '../../session/view/palette'
 import { CIRCLE } from '../surface/dot-canvas'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { LinkMessage } from '../../../lab/inspections/inspection'
+import type { LinkMessage } from '#engine/lab/inspections/inspection'
 import { contains, inflate } from '../../base/rect'
 import type { Palette } from '../../session/view/palette'
 import { layOutTiles } from '../layout/tiles-layout'

@@ -1,4 +1,4 @@
-import type { LinkMessage } from '../../../lab/inspections/inspection'
+import type { LinkMessage } from '#engine/lab/inspections/inspection'
 import type { Palette } from '../../session/view/palette'
 import { pointAt } from '../layout/polyline'
 import type { StageContextValue } from '../stage-context'

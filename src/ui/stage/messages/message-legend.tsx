@@ -1,4 +1,4 @@
-import type { MessageKind } from '../../../lab/inspections/inspection'
+import type { MessageKind } from '#engine/lab/inspections/inspection'
 import { useSession } from '../../session/owners/contexts'
 import { MESSAGE_KIND_STYLES, type MessageKindStyle } from './kinds'
 

@@ -1,4 +1,4 @@
-import type { LinkMessage } from '../../../lab/inspections/inspection'
+import type { LinkMessage } from '#engine/lab/inspections/inspection'
 import { centre, type Point, type Rect } from '../../base/rect'
 import { gapPath } from '../layout/gap-path'
 import { entranceWire, etcdWire } from '../layout/wires'

@@ -1,6 +1,6 @@
 import { useReactFlow } from '@xyflow/react'
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
-import type { LinkMessage, MessageKind } from '../../../lab/inspections/inspection'
+import type { LinkMessage, MessageKind } from '#engine/lab/inspections/inspection'
 import { distance, type Point } from '../../base/rect'
 import { clockText } from '../../base/time'
 import { useSession } from '../../session/owners/contexts'

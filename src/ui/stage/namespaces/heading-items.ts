@@ -1,5 +1,5 @@
 // The objects in a namespace's heading, for the layouts. The heading itself is loaded lazily.
-import type { KubeObject } from '../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import type { Rect } from '../../base/rect'
 import type { ClusterTables } from '../../session/objects/cluster-store'
 import { subjectOf } from '../../session/objects/object-path'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { EtcdState } from '../../../lab/state'
+import type { EtcdState } from '#engine/lab/state'
 import { componentNames } from '../../kinds/machine/components'
 import { lab, machine } from '../../kinds/machine/lab-fixture'
 import { sessionFixture } from '../../session/owners/session-fixture'

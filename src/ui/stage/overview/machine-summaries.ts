@@ -1,5 +1,5 @@
-import type { Node } from '../../../api/generated/core-v1'
-import type { MachineState } from '../../../lab/state'
+import type { Node } from '#engine/api/generated/core-v1'
+import type { MachineState } from '#engine/lab/state'
 import { shownMachineView } from '../../kinds/cluster/symptoms'
 import { viewsOf } from '../../kinds/cluster/views'
 import type { ComponentView } from '../../kinds/machine/components'

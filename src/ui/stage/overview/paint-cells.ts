@@ -1,5 +1,5 @@
 // Paints pods on a canvas, for the overview and for the squares of a stack.
-import { groupBy } from '../../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
 import type { Point, Rect } from '../../base/rect'
 import { FONT, widthOf } from '../../base/text-width'
 import { cubeOf, lookNameOf } from '../../marks/looks'

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
-import { keyOf } from '../../../api/object'
-import { ENDPOINTSLICES } from '../../../api/resources'
+import { keyOf } from '#engine/api/object'
+import { ENDPOINTSLICES } from '#engine/api/resources'
 import { viewsOf } from '../../kinds/cluster/views'
 import { blindSpotOf } from '../../kinds/cluster/visibility'
 import { type HueMap, huesOf } from '../../kinds/workloads/hues'

@@ -1,5 +1,5 @@
-import { quorumOf } from '../../../lab/quorum'
-import type { LabState } from '../../../lab/state'
+import { quorumOf } from '#engine/lab/quorum'
+import type { LabState } from '#engine/lab/state'
 import type { Tone } from '../../kinds/kind'
 import { perSession } from '../../session/owners/stores'
 import { derive } from '../../session/sources/derive'

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
 import type { Rect } from '../../base/rect'
 import type { CellSize } from '../layout/cell-grid'
 import {

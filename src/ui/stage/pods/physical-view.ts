@@ -1,5 +1,5 @@
-import type { Pod } from '../../../api/generated/core-v1'
-import type { PhysicalPod } from '../../../lab/state'
+import type { Pod } from '#engine/api/generated/core-v1'
+import type { PhysicalPod } from '#engine/lab/state'
 import type { PodView } from '../../kinds/pod/state'
 
 /**

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { type RefObject, useEffect } from 'react'
-import { controllerOf, splitKey } from '../../../api/object'
+import { controllerOf, splitKey } from '#engine/api/object'
 import { distance } from '../../base/rect'
 import { bindKeys, shortcutHandler } from '../../commands/keys'
 import { useSession } from '../../session/owners/contexts'

@@ -1,12 +1,12 @@
-import type { Pod } from '../../../api/generated/core-v1'
-import { isPodTerminal } from '../../../api/machinery/pod-phase'
-import { keyOf } from '../../../api/object'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { keyOf } from '#engine/api/object'
+import { isPodTerminal } from '#engine/api/workloads/pod-phase'
 import {
   GATEWAY_NAMESPACE,
   INGRESS_NAMESPACE,
   isSystemNamespace,
-} from '../../../lab/spec/system-namespaces'
-import type { PhysicalPod } from '../../../lab/state'
+} from '#engine/lab/spec/system-namespaces'
+import type { PhysicalPod } from '#engine/lab/state'
 import { type Focus, isInFocus } from '../../kinds/cluster/focus'
 import { lazyStorage } from '../../kinds/cluster/lazy-storage'
 import { podMatcher } from '../../kinds/cluster/matcher'

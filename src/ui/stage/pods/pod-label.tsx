@@ -1,4 +1,4 @@
-import { keyOf } from '../../../api/object'
+import { keyOf } from '#engine/api/object'
 import { formatCount } from '../../base/words'
 import type { PodUse } from '../../kinds/load/usage'
 import { containerViews } from '../../kinds/pod/container-view'

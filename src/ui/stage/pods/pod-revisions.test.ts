@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Pod } from '../../../api/generated/core-v1'
-import type { KubeObject } from '../../../api/object'
+import type { Pod } from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
 import { ObjectTable } from '../../session/objects/table'
 import { sessionWith } from '../../session/owners/session-fixture'
 import { revisionMarks, templateOf } from './pod-revisions'

@@ -1,6 +1,6 @@
 // Chooses the one status that a pod's cell shows. Its tooltip and accessible name have the others.
 
-import { controllerOf } from '../../../api/object'
+import { controllerOf } from '#engine/api/object'
 import { formatCount } from '../../base/words'
 import { waitingText } from '../../kinds/load/bottlenecks'
 import { pendingResizeOf } from '../../kinds/load/pressure'

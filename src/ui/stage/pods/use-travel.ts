@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'react'
-import { keyOf } from '../../../api/object'
+import { keyOf } from '#engine/api/object'
 import { podMarksOf } from '../../kinds/pod/marks'
 import { useSession } from '../../session/owners/contexts'
 import { prefersReducedMotion } from '../surface/reduced-motion'

@@ -1,5 +1,5 @@
 // Samples the requests that the engine counted, as dots that travel along the wires.
-import type { RequestCount, RequestResult } from '../../../lab/traffic/requests'
+import type { RequestCount, RequestResult } from '#engine/lab/traffic/requests'
 
 /** The longest time that a dot takes for its leg. It doesn't depend on the leg's latency. */
 export const TRAVEL_MS = 2600

@@ -1,5 +1,5 @@
 import { createContext, type ReactNode, useContext, useMemo, useSyncExternalStore } from 'react'
-import type { RequestCount, RequestRoute } from '../../../lab/traffic/requests'
+import type { RequestCount, RequestRoute } from '#engine/lab/traffic/requests'
 import { nextVisit, shownStream, visitorChoiceStore } from '../../commands/visitors'
 import { visitorsOf } from '../../kinds/traffic/visitors'
 import { usePage, useSession } from '../../session/owners/contexts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RequestCount, RequestRoute } from '../../../lab/traffic/requests'
+import type { RequestCount, RequestRoute } from '#engine/lab/traffic/requests'
 import { Dots, TRAVEL_MS } from './dots'
 import { legPath, sumFlows, sumPodRates } from './flows'
 

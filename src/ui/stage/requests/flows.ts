@@ -1,5 +1,5 @@
 // Sums the engine's request counts for each wire of the stage.
-import type { RequestCount, RequestOutcome, RequestResult } from '../../../lab/traffic/requests'
+import type { RequestCount, RequestOutcome, RequestResult } from '#engine/lab/traffic/requests'
 import type { StageEdge, SurfaceGeometry } from '../surface/surface-geometry'
 
 /** A failure that a leg caused itself, and its position on the leg's last edge. */

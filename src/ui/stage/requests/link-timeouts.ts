@@ -1,7 +1,7 @@
 // Moves a timeout from its destination to the machine whose network is slow or cut off. Such requests
 // are still drawn after the repair, when the diagnosis is `ok` again.
-import { recentSeconds } from '../../../lab/state'
-import type { RequestResult } from '../../../lab/traffic/requests'
+import { recentSeconds } from '#engine/lab/state'
+import type { RequestResult } from '#engine/lab/traffic/requests'
 import { SECOND } from '../../base/time'
 import { reachOf } from '../../kinds/machine/reach'
 import { offMachinesOf } from '../../kinds/pod/off'

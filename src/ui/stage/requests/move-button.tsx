@@ -1,4 +1,4 @@
-import type { TrafficState } from '../../../lab/state'
+import type { TrafficState } from '#engine/lab/state'
 import { openEntrances, startVisitors, targetOf } from '../../commands/visitors'
 import { goneAddressesOf } from '../../kinds/traffic/gone-addresses'
 import { addressText, visitSummary } from '../../kinds/traffic/visitors'

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react'
-import type { LabState } from '../../../lab/state'
-import type { RequestCount, RequestResult } from '../../../lab/traffic/requests'
+import type { LabState } from '#engine/lab/state'
+import type { RequestCount, RequestResult } from '#engine/lab/traffic/requests'
 import { distance, type Point, type Rect } from '../../base/rect'
 import { useSession } from '../../session/owners/contexts'
 import { hidesExplanations, spoilersStore } from '../../session/teaching/spoilers'

@@ -1,6 +1,6 @@
 import { fireEvent } from '@testing-library/dom'
 import { expect, it } from 'vitest'
-import { newClusterDefaults } from '../../../lab/spec/spec'
+import { newClusterDefaults } from '#engine/lab/spec/spec'
 import shop from '../../../testing/fixtures/shop.yaml?raw'
 import { renderPage } from '../../../testing/page/page'
 

@@ -1,6 +1,6 @@
 // Places each pod and disk where its workload's row crosses its worker's column.
 
-import { groupBy } from '../../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
 import type { Rect } from '../../base/rect'
 import type { Disk } from '../../kinds/storage/disks'
 import type { CellSize } from '../layout/cell-grid'

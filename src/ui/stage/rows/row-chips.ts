@@ -1,4 +1,4 @@
-import { splitKey } from '../../../api/object'
+import { splitKey } from '#engine/api/object'
 import type { Rect } from '../../base/rect'
 import { subjectOfPath } from '../../session/objects/object-path'
 import { HEADING_HEIGHT } from '../namespaces/heading-items'

@@ -1,6 +1,6 @@
 // Sorts rows into the frames of their namespaces, and folds the frames if there are many.
 
-import { groupBy } from '../../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
 import { isProxyNamespace, type Row } from './row'
 
 /** Up to this many frames are never folded, and an empty one has room for its first row. */

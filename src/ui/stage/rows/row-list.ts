@@ -1,9 +1,9 @@
 // Lists the rows of an app, from its front door along its calls.
 
-import type { Service } from '../../../api/generated/core-v1'
-import { keyOf, splitKey } from '../../../api/object'
-import { nameScore } from '../../../lab/entrances/front-door'
-import { groupBy } from '../../../std/group-by'
+import type { Service } from '#engine/api/generated/core-v1'
+import { keyOf, splitKey } from '#engine/api/object'
+import { nameScore } from '#engine/lab/entrances/front-door'
+import { groupBy } from '#engine/std/group-by'
 import type { GraphEdge, GraphNode } from '../../kinds/graph/graph'
 import { idOf } from '../../kinds/graph/node-id'
 import { graphOf } from '../../kinds/graph/source'

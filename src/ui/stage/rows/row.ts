@@ -1,8 +1,8 @@
 // In the layout of rows, each workload has a row, and each worker a column.
 
-import type { Pod } from '../../../api/generated/core-v1'
-import { controllerOf, type KubeObject } from '../../../api/object'
-import { GATEWAY_NAMESPACE, INGRESS_NAMESPACE } from '../../../lab/spec/system-namespaces'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { controllerOf, type KubeObject } from '#engine/api/object'
+import { GATEWAY_NAMESPACE, INGRESS_NAMESPACE } from '#engine/lab/spec/system-namespaces'
 import type { Rect } from '../../base/rect'
 import { workloadNameOf } from '../../kinds/pod/names'
 import type { Span } from '../layout/sizes'

@@ -1,5 +1,5 @@
 // Decides whether an app gets rows, and loads them.
-import { controllerOf, type KubeObject, keyOf } from '../../../api/object'
+import { controllerOf, type KubeObject, keyOf } from '#engine/api/object'
 import { isSystemNamespace } from '../../kinds/objects/system-namespaces'
 import { useSession } from '../../session/owners/contexts'
 import { perSession } from '../../session/owners/stores'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { NetworkGroups } from '../../../lab/commands/commands'
+import type { NetworkGroups } from '#engine/lab/commands/commands'
 import { layOutTiles } from '../layout/tiles-layout'
 import { layOutSplit, orderBySide } from './split-layout'
 

@@ -1,5 +1,5 @@
 // Orders the machines by their side of a network split, and routes the dividing line between them.
-import type { NetworkGroups } from '../../../lab/commands/commands'
+import type { NetworkGroups } from '#engine/lab/commands/commands'
 import type { Point, Rect } from '../../base/rect'
 import { GAP } from '../layout/sizes'
 import type { StageLayout } from '../layout/stage-layout'

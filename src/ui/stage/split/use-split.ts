@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { NetworkGroups } from '../../../lab/commands/commands'
+import type { NetworkGroups } from '#engine/lab/commands/commands'
 import { useLab } from '../../session/sources/hooks'
 import { hidesMachineFaults, spoilersStore } from '../../session/teaching/spoilers'
 import { useStageContext } from '../stage-context'

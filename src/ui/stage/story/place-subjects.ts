@@ -1,4 +1,4 @@
-import type { Place } from '../../../lab/explanations/story'
+import type { Place } from '#engine/lab/explanations/story'
 import type { ClusterStore } from '../../session/objects/cluster-store'
 import { pathOfReference, subjectOfPath } from '../../session/objects/object-path'
 import type { Subject } from '../../session/subject'

@@ -1,6 +1,6 @@
 import './story-marks.css'
 import { useEffect, useRef, useState } from 'react'
-import type { Place } from '../../../lab/explanations/story'
+import type { Place } from '#engine/lab/explanations/story'
 import { centre, contains, inflate, overlaps, type Point, type Rect } from '../../base/rect'
 import { usePage, useSession } from '../../session/owners/contexts'
 import { storyStore } from '../../session/teaching/story-state'

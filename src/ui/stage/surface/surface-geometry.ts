@@ -1,4 +1,4 @@
-import type { RequestOutcome, RequestRoute } from '../../../lab/traffic/requests'
+import type { RequestOutcome, RequestRoute } from '#engine/lab/traffic/requests'
 import { centre, type Point, type Rect } from '../../base/rect'
 import type { Source } from '../../session/sources/derive'
 import type { Subject } from '../../session/subject'

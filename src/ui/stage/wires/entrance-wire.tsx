@@ -1,5 +1,5 @@
 import { Fragment, memo, type SVGProps } from 'react'
-import type { LinkState, MachineState } from '../../../lab/state'
+import type { LinkState, MachineState } from '#engine/lab/state'
 import type { Point } from '../../base/rect'
 import { centre } from '../../base/rect'
 import { isAcross } from '../../kinds/machine/split'

@@ -1,4 +1,4 @@
-import type { LabState, LinkState, MachineRole } from '../../../lab/state'
+import type { LabState, LinkState, MachineRole } from '#engine/lab/state'
 import { machinesByName } from '../../kinds/machine/lookup'
 import { reachOf, slowLinkOf } from '../../kinds/machine/reach'
 import { isAcross } from '../../kinds/machine/split'

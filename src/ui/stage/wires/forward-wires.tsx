@@ -1,4 +1,4 @@
-import { splitKey } from '../../../api/object'
+import { splitKey } from '#engine/api/object'
 import { inflate } from '../../base/rect'
 import { componentSubject } from '../../kinds/machine/component-catalog'
 import { useApiTargets } from '../../marks/machine-hooks'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { EntryPoint } from '../../../lab/entrances/entry-points'
-import type { RequestRoute } from '../../../lab/traffic/requests'
+import type { EntryPoint } from '#engine/lab/entrances/entry-points'
+import type { RequestRoute } from '#engine/lab/traffic/requests'
 import { isMessageDrawn } from '../messages/message-path'
 import { stopsOfRoute } from './route-stops'
 

@@ -1,8 +1,8 @@
 // Decides which cards of the machines arrangement a request passes.
 
-import type { EntryPoint } from '../../../lab/entrances/entry-points'
-import type { BalancerState } from '../../../lab/state'
-import type { RequestOutcome, RequestRoute } from '../../../lab/traffic/requests'
+import type { EntryPoint } from '#engine/lab/entrances/entry-points'
+import type { BalancerState } from '#engine/lab/state'
+import type { RequestOutcome, RequestRoute } from '#engine/lab/traffic/requests'
 import { balancerKey, VISITORS } from '../layout/service-row'
 
 export const podStop = (key: string): string => `pod:${key}`

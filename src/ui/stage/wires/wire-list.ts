@@ -1,7 +1,7 @@
 // Chooses the wires that the traffic plane draws.
 
-import type { Entrance } from '../../../lab/entrances/entrances'
-import type { EntryPoint } from '../../../lab/entrances/entry-points'
+import type { Entrance } from '#engine/lab/entrances/entrances'
+import type { EntryPoint } from '#engine/lab/entrances/entry-points'
 import type { ServiceEndpoint } from '../../kinds/service/endpoints'
 import type { Subject } from '../../session/subject'
 import { balancerKey, VISITORS } from '../layout/service-row'

@@ -1,7 +1,7 @@
 // Joins the stops of requests with wires, in the machines arrangement.
 
-import { splitKey } from '../../../api/object'
-import type { RequestOutcome, RequestRoute } from '../../../lab/traffic/requests'
+import { splitKey } from '#engine/api/object'
+import type { RequestOutcome, RequestRoute } from '#engine/lab/traffic/requests'
 import { viewsOf } from '../../kinds/cluster/views'
 import type { ServiceEndpoint } from '../../kinds/service/endpoints'
 import { type HueMap, huesOf } from '../../kinds/workloads/hues'

@@ -1,6 +1,6 @@
 import './workloads.css'
 import { memo, Suspense } from 'react'
-import { splitKey } from '../../../api/object'
+import { splitKey } from '#engine/api/object'
 import { lazyComponent } from '../../base/loading/lazy-component'
 import type { Rect } from '../../base/rect'
 import { firstFitting, fitText, pixelWidth, shorten } from '../../base/text-width'

@@ -1,6 +1,6 @@
 // The manifests and steps that scenarios share.
-import type { Container, PodSpec } from '../../../../api/generated/core-v1'
-import type { KubeObject } from '../../../../api/object'
+import type { Container, PodSpec } from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
 import { faultyNode, type Step, shellQuote } from '../script'
 
 /** The images that every worker must have beforehand. */

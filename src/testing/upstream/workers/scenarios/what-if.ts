@@ -1,8 +1,8 @@
 // Three weak spots that What if? reports, each before and after the edits of its own fix.
-import type { KubeObject } from '../../../../api/object'
-import { withField } from '../../../../std/plain-object'
-import { editsOf } from '../../../../what-if/fixes/changes'
-import type { Change } from '../../../../what-if/report'
+import type { KubeObject } from '#engine/api/object'
+import { withField } from '#engine/std/plain-object'
+import { editsOf } from '#teaching/what-if/fixes/changes'
+import type { Change } from '#teaching/what-if/report'
 import type { Script, Scripts } from '../script'
 import {
   allReady,

@@ -1,4 +1,4 @@
-import { startWorker } from '../../../../site/workers'
+import { startWorker } from '#page-loader/workers'
 import workerUrl from './backup.worker?worker&url'
 import type { BackupRequest, NextContent } from './backup-content'
 

@@ -1,5 +1,5 @@
 // Computes the next content of a record's file: the union of the file and the record (SW3).
-import { jsonEqual } from '../../../../std/json-equal'
+import { jsonEqual } from '#engine/std/json-equal'
 import {
   isSuperseded,
   mergeStudent,

@@ -8,8 +8,8 @@ import {
   type UseStore,
 } from 'idb-keyval'
 import { createStore } from 'zustand/vanilla'
-import type { ClassRules } from '../../../../lessons/exam/class-rules'
-import { jsonEqual } from '../../../../std/json-equal'
+import { jsonEqual } from '#engine/std/json-equal'
+import type { ClassRules } from '#teaching/lessons/exam/class-rules'
 import {
   type Entry,
   isSuperseded,

@@ -1,6 +1,6 @@
 import { type ReactNode, useId, useState } from 'react'
 import { useStore } from 'zustand'
-import { describeRules, openRules } from '../../../../lessons/exam/class-rules'
+import { describeRules, openRules } from '#teaching/lessons/exam/class-rules'
 import { Button } from '../../../base/controls/button'
 import { formatCount } from '../../../base/words'
 import type { ClassRecord } from './class-record'

@@ -9,26 +9,19 @@
 // - The backup's state is in the object store `backups` of the database `kubarium-backups`, under
 //   the class's id: see `record-backup.ts`.
 // - A student's unsent result is `{ id, text, atMs }` under `outbox/ID`, beside the stored runs.
-import { parseJson } from '../../../../class/messages'
-import { identifier, shape, text } from '../../../../class/state'
-import {
-  boolean,
-  count,
-  fields,
-  listOf,
-  oneOf,
-  optional,
-  time,
-} from '../../../../lab/commands/checks'
-import { type ClassRules, validateRules } from '../../../../lessons/exam/class-rules'
-import type { Score } from '../../../../lessons/exam/score'
+
+import { boolean, count, fields, listOf, oneOf, optional, time } from '#engine/lab/commands/checks'
+import { isPlainObject } from '#engine/std/plain-object'
+import { type ClassRules, validateRules } from '#teaching/lessons/exam/class-rules'
+import type { Score } from '#teaching/lessons/exam/score'
 import {
   parseResult,
   RESULT_BYTES_MAX,
   type SittingReport,
-} from '../../../../lessons/results/result-file'
-import { stepsClaimedBy } from '../../../../lessons/results/run-steps'
-import { isPlainObject } from '../../../../std/plain-object'
+} from '#teaching/lessons/results/result-file'
+import { stepsClaimedBy } from '#teaching/lessons/results/run-steps'
+import { parseJson } from '#teaching/live-class/messages'
+import { identifier, shape, text } from '#teaching/live-class/state'
 import { THIS_BUILD } from '../../../session/runs/this-build'
 
 export interface StudentEntry {

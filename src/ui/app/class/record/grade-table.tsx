@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { type ClassRules, describeRules } from '../../../../lessons/exam/class-rules'
+import { type ClassRules, describeRules } from '#teaching/lessons/exam/class-rules'
 import { Button } from '../../../base/controls/button'
 import { downloadText } from '../../../base/sharing/download'
 import type { ClassRecord } from './class-record'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { openRules } from '../../../../lessons/exam/class-rules'
+import { openRules } from '#teaching/lessons/exam/class-rules'
 import type { ResultEntry } from './entries'
 import { gradeOf } from './grade'
 

@@ -1,6 +1,6 @@
 // Decides one student's grade in one lesson or exam.
-import { type ClassRules, exclusionOf, openRules } from '../../../../lessons/exam/class-rules'
-import { percentOf, type Score } from '../../../../lessons/exam/score'
+import { type ClassRules, exclusionOf, openRules } from '#teaching/lessons/exam/class-rules'
+import { percentOf, type Score } from '#teaching/lessons/exam/score'
 import type { ResultEntry } from './entries'
 
 type Results = readonly ResultEntry[]

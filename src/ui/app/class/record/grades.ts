@@ -1,14 +1,15 @@
 // Derives the table of students by lessons from a record, for the page and the CSV file.
-import { findLesson } from '../../../../lessons/catalog'
+
+import { groupBy } from '#engine/std/group-by'
+import { findLesson } from '#teaching/lessons/catalog'
 import {
   type ClassRules,
   describeRules,
   exclusionOf,
   openRules,
-} from '../../../../lessons/exam/class-rules'
-import { formatScore, percentOf } from '../../../../lessons/exam/score'
-import { formatCsv } from '../../../../lessons/results/csv'
-import { groupBy } from '../../../../std/group-by'
+} from '#teaching/lessons/exam/class-rules'
+import { formatScore, percentOf } from '#teaching/lessons/exam/score'
+import { formatCsv } from '#teaching/lessons/results/csv'
 import { formatCount } from '../../../base/words'
 import type { ClassRecord } from './class-record'
 import type { ResultEntry } from './entries'

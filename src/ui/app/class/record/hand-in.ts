@@ -1,10 +1,11 @@
 // Sends a student's result whenever it changes. Each page load offers all current results again,
 // which covers work from a progress file or an earlier version, and a teacher's new browser.
-import { fitsInParts } from '../../../../class/parts'
-import type { StudentClient } from '../../../../class/student-client'
-import { findLesson } from '../../../../lessons/catalog'
-import { serializeResult } from '../../../../lessons/results/result-file'
-import { fnv1a32 } from '../../../../std/hash'
+
+import { fnv1a32 } from '#engine/std/hash'
+import { findLesson } from '#teaching/lessons/catalog'
+import { serializeResult } from '#teaching/lessons/results/result-file'
+import { fitsInParts } from '#teaching/live-class/parts'
+import type { StudentClient } from '#teaching/live-class/student-client'
 import { loadProofs } from '../../../lessons/earned-steps'
 import { storedResult } from '../../../lessons/homework/own-result'
 import { progressStore } from '../../../lessons/progress'

@@ -1,9 +1,10 @@
 // Writes the students, their results and the teacher's lessons to the record.
-import { receiveResults } from '../../../../class/receive-results'
-import { aliasOf, type Room } from '../../../../class/room'
-import type { TeacherClient } from '../../../../class/teacher-client'
-import { parseLesson } from '../../../../lessons/format/parse-lesson'
-import { revisionOf } from '../../../../lessons/format/revision'
+
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
+import { revisionOf } from '#teaching/lessons/format/revision'
+import { receiveResults } from '#teaching/live-class/receive-results'
+import { aliasOf, type Room } from '#teaching/live-class/room'
+import type { TeacherClient } from '#teaching/live-class/teacher-client'
 import { requestPersistence } from '../../../lessons/progress'
 import type { Page } from '../../../session/owners/page'
 import { waitFor } from '../../../session/sources/wait-for'

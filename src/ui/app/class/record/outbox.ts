@@ -1,6 +1,6 @@
 // A student's results, until the teacher's page has stored them. They outlast a restart of their lesson.
 import { del, promisifyRequest, set, type UseStore } from 'idb-keyval'
-import type { StudentClient } from '../../../../class/student-client'
+import type { StudentClient } from '#teaching/live-class/student-client'
 
 const PREFIX = 'outbox/'
 

@@ -1,7 +1,7 @@
 // Derives the rules of format 1. That takes the Markdown parser, which a Web Worker can't load.
-import { openRules } from '../../../../lessons/exam/class-rules'
-import { hasReview } from '../../../../lessons/exam/review'
-import { parseLesson } from '../../../../lessons/format/parse-lesson'
+import { openRules } from '#teaching/lessons/exam/class-rules'
+import { hasReview } from '#teaching/lessons/exam/review'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
 import { type LessonEntry, parseStoredRecord, type RecordFile, type RulesEntry } from './entries'
 
 /** The rules that keep the scores of format 1, whose attempts are all in round 0. */

@@ -1,7 +1,7 @@
 // Tracks when a record was last saved to a file, and keeps the teacher's chosen file current.
 import { createStore as createDatabase, get, set } from 'idb-keyval'
 import { createStore } from 'zustand/vanilla'
-import { fnv1a32 } from '../../../../std/hash'
+import { fnv1a32 } from '#engine/std/hash'
 import { downloadText } from '../../../base/sharing/download'
 import { formatCount } from '../../../base/words'
 import { nextContentInWorker } from './backup-client'

@@ -1,7 +1,7 @@
 // The teacher's record with its files. It needs neither a connection nor a cluster.
 import { useState } from 'react'
 import { useStore } from 'zustand'
-import { type ClassRules, openRules } from '../../../../lessons/exam/class-rules'
+import { type ClassRules, openRules } from '#teaching/lessons/exam/class-rules'
 import { Button } from '../../../base/controls/button'
 import { downloadText } from '../../../base/sharing/download'
 import { formatCount } from '../../../base/words'

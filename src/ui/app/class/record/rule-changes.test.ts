@@ -1,9 +1,9 @@
 // An exam's grades while the teacher brings the class, reloads and merges, and students take attempts.
 import 'fake-indexeddb/auto'
 import { expect, it } from 'vitest'
-import type { ClassRules } from '../../../../lessons/exam/class-rules'
-import { serializeResult } from '../../../../lessons/results/result-file'
-import { randomStream } from '../../../../sim/random'
+import { randomStream } from '#engine/sim/random'
+import type { ClassRules } from '#teaching/lessons/exam/class-rules'
+import { serializeResult } from '#teaching/lessons/results/result-file'
 import {
   canStartAttempt,
   receiveRules,

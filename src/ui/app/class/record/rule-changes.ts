@@ -1,7 +1,8 @@
 // What other rules would do to an exam's grades, and which rules need the teacher's confirmation.
-import { type ClassRules, openRules } from '../../../../lessons/exam/class-rules'
-import { groupBy } from '../../../../std/group-by'
-import { jsonEqual } from '../../../../std/json-equal'
+
+import { groupBy } from '#engine/std/group-by'
+import { jsonEqual } from '#engine/std/json-equal'
+import { type ClassRules, openRules } from '#teaching/lessons/exam/class-rules'
 import type { ClassRecord } from './class-record'
 import type { RecordFile, RulesEntry } from './entries'
 import { type Grade, gradeOf } from './grade'

@@ -1,4 +1,4 @@
-import { type ClassRules, exclusionOf } from '../../../../lessons/exam/class-rules'
+import { type ClassRules, exclusionOf } from '#teaching/lessons/exam/class-rules'
 import { Toggle } from '../../../base/controls/toggle'
 import type { ClassRecord } from './class-record'
 import type { RulesEntry } from './entries'

@@ -1,8 +1,8 @@
 // Replays a record's results in the background, one at a time and newest first.
-import { findLesson } from '../../../../lessons/catalog'
-import { parseLesson } from '../../../../lessons/format/parse-lesson'
-import { parseResult } from '../../../../lessons/results/result-file'
-import { checkFile, resultRows } from '../../../../lessons/results/result-rows'
+import { findLesson } from '#teaching/lessons/catalog'
+import { parseLesson } from '#teaching/lessons/format/parse-lesson'
+import { parseResult } from '#teaching/lessons/results/result-file'
+import { checkFile, resultRows } from '#teaching/lessons/results/result-rows'
 import { pageVerifier } from '../../../lessons/homework/page-verifier'
 import { THIS_BUILD } from '../../../session/runs/this-build'
 import { ClassRecord } from './class-record'

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Relation } from '../../../../explain/references/reference'
+import type { Relation } from '#engine/explain/references/reference'
 import { brokenFrameRules, FRAMED } from '../../../../testing/layouts/app-frames'
 import { inflate, overlaps, type Rect } from '../../../base/rect'
 import type { GraphEdge, GraphNode, NodeRole } from '../../../kinds/graph/graph'

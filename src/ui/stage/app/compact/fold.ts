@@ -1,5 +1,5 @@
 // Folds a map into a compact one: Services and attachments become marks on their workloads' cards.
-import { groupBy } from '../../../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
 import { type AppLink, type DrawnMap, isDefined, type Mark, type ObjectCard } from '../app-map'
 import { endsOf, neighborsIn, type Pair } from '../layout/order'
 import { hasPods } from '../layout/place-cards'

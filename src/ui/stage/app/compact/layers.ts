@@ -1,5 +1,5 @@
 // Assigns the cards of a compact map to columns, so that requests go from left to right.
-import { groupBy } from '../../../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
 import { sum } from '../layout/columns'
 import { type Pair, successorsIn, traverse } from '../layout/order'
 

@@ -1,5 +1,5 @@
 // Lays out a compact map in columns along its calls. Nothing here depends on pods or requests.
-import { compareText } from '../../../../std/go-text'
+import { compareText } from '#engine/std/go-text'
 import type { Rect } from '../../../base/rect'
 import { bandInsets } from '../layout/bands'
 import { clamp, MARGIN, stack, sum } from '../layout/columns'

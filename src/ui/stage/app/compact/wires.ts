@@ -1,5 +1,5 @@
 // Draws the wires of a compact map. They curve in the gutters, and pass columns in their lanes.
-import { groupBy } from '../../../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
 import { centre, overlaps, type Point, type Rect } from '../../../base/rect'
 import { pointAt } from '../../layout/polyline'
 import { sum } from '../layout/columns'

@@ -1,5 +1,5 @@
 // Each Helm release gets a horizontal band of the map, so that its frame encloses no other card.
-import { groupBy } from '../../../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
 import type { Rect } from '../../../base/rect'
 import { boundsOf, inflate } from '../../../base/rect'
 import type { RoleColumn } from './columns'

@@ -1,6 +1,6 @@
 // What the full and the compact layout share about the frames of namespaces. Each frame is a band
 // across the columns, so that a wire can pass through the gutters from one frame to another.
-import { groupBy } from '../../../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
 import { centre, type Rect } from '../../../base/rect'
 import { HEADING_HEIGHT } from '../../namespaces/heading-items'
 import { stack, sum } from './columns'

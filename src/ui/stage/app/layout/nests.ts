@@ -1,4 +1,4 @@
-import { groupBy } from '../../../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
 import { boundsOf, inflate, overlaps, type Rect } from '../../../base/rect'
 import type { MapLink, Placement } from './map'
 

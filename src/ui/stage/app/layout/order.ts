@@ -1,4 +1,4 @@
-import { groupBy } from '../../../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
 import { type AppMap, type CardRole, carriesRequests, type MapCard } from './map'
 
 export type Pair = readonly [string, string]

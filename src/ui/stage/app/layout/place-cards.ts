@@ -2,7 +2,7 @@
 // are satellites, which line up with the cards that they relate to. Each workload gets a slot whose
 // size doesn't depend on its pods, so scaling and rollouts move no other card.
 
-import { groupBy } from '../../../../std/group-by'
+import { groupBy } from '#engine/std/group-by'
 import { centre, type Rect } from '../../../base/rect'
 import { LOW_HEIGHT } from '../../layout/sizes'
 import { BAND_GAP, bandInsets, splitIntoBands } from './bands'

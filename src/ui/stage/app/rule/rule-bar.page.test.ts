@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest'
-import type { KubeObject } from '../../../../api/object'
-import type { FieldPath } from '../../../../lab/diagnosis/diagnosis'
+import type { KubeObject } from '#engine/api/object'
+import type { FieldPath } from '#engine/lab/diagnosis/diagnosis'
 import { renderPage, type TestPage } from '../../../../testing/page/page'
 import { showFieldPicture } from '../../../commands/show-picture'
 import { setExercise } from '../../../session/teaching/spoilers'

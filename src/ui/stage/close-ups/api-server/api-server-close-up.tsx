@@ -5,8 +5,8 @@ import {
   type ApiRequestsInspection,
   mainStages,
   type RequestTrack,
-} from '../../../../lab/inspections/store-inspection'
-import type { CloseUp } from '../../../../lab/lessons/stage-direction'
+} from '#engine/lab/inspections/store-inspection'
+import type { CloseUp } from '#engine/lab/lessons/stage-direction'
 import { componentSubject } from '../../../kinds/machine/component-catalog'
 import { useInspection } from '../../../session/engine/use-inspection'
 import { useSession } from '../../../session/owners/contexts'

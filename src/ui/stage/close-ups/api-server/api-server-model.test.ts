@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { requestsPerClassMax } from '../../../../control-plane/apiserver/request-log'
-import type { ApiRequestsInspection } from '../../../../lab/inspections/store-inspection'
-import { seconds } from '../../../../sim/time'
+import { requestsPerClassMax } from '#engine/control-plane/apiserver/request-log'
+import type { ApiRequestsInspection } from '#engine/lab/inspections/store-inspection'
+import { seconds } from '#engine/sim/time'
 import { StoryRunner } from '../../../../testing/stories/story-runner'
 import { shownTracks } from './api-server-model'
 

@@ -1,4 +1,4 @@
-import type { RequestTrack } from '../../../../lab/inspections/store-inspection'
+import type { RequestTrack } from '#engine/lab/inspections/store-inspection'
 
 const TRACKS_MAX = 5
 

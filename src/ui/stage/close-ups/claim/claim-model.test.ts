@@ -1,12 +1,8 @@
 import { expect, it } from 'vitest'
-import type { StatefulSet } from '../../../../api/generated/apps-v1'
-import type {
-  PersistentVolume,
-  PersistentVolumeClaim,
-  Pod,
-} from '../../../../api/generated/core-v1'
-import type { KubeObject } from '../../../../api/object'
-import type { StorageObjects } from '../../../../explain/storage/storage-objects'
+import type { StatefulSet } from '#engine/api/generated/apps-v1'
+import type { PersistentVolume, PersistentVolumeClaim, Pod } from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
+import type { StorageObjects } from '#engine/explain/storage/storage-objects'
 import { chainsOf, deletionsOf } from './claim-model'
 
 const containers = [{ name: 'main', volumeMounts: [{ name: 'data', mountPath: '/data' }] }]

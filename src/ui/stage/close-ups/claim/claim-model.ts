@@ -1,19 +1,19 @@
 // Finds the chains from pods through claims to volumes, and what a deletion takes along.
-import type { StatefulSet } from '../../../../api/generated/apps-v1'
+import type { StatefulSet } from '#engine/api/generated/apps-v1'
 import type {
   PersistentVolume,
   PersistentVolumeClaim,
   Pod,
   PodSpec,
-} from '../../../../api/generated/core-v1'
-import { containersOf } from '../../../../api/machinery/pod-containers'
-import { isPodTerminal } from '../../../../api/machinery/pod-phase'
-import type { KubeObject } from '../../../../api/object'
-import { claimNameOf, storageAnnotations } from '../../../../api/storage/claims'
-import { templateOf } from '../../../../explain/references/pod-template'
-import { claimOfVolume, type StorageObjects } from '../../../../explain/storage/storage-objects'
-import type { ClaimPart, Mark } from '../../../../lab/lessons/mark'
-import { compareText } from '../../../../std/go-text'
+} from '#engine/api/generated/core-v1'
+import type { KubeObject } from '#engine/api/object'
+import { claimNameOf, storageAnnotations } from '#engine/api/storage/claims'
+import { containersOf } from '#engine/api/workloads/pod-containers'
+import { isPodTerminal } from '#engine/api/workloads/pod-phase'
+import { templateOf } from '#engine/explain/references/pod-template'
+import { claimOfVolume, type StorageObjects } from '#engine/explain/storage/storage-objects'
+import type { ClaimPart, Mark } from '#engine/lab/lessons/mark'
+import { compareText } from '#engine/std/go-text'
 
 const ORDINALS_MAX = 50
 

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
-import type { ConfigMap, Pod, PodSpec } from '../../../../api/generated/core-v1'
-import { bytesOf } from '../../../../std/bytes'
+import type { ConfigMap, Pod, PodSpec } from '#engine/api/generated/core-v1'
+import { bytesOf } from '#engine/std/bytes'
 import { type ConfigurationInput, configurationModel, excerpt } from './configuration-model'
 
 const style = { metadata: { name: 'style' }, data: { color: 'green', size: 'S' } } as ConfigMap

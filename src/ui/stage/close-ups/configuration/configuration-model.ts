@@ -1,20 +1,20 @@
 // Arranges what pods have by key, and joins the pods that have the same.
-import type { Pod, PodSpec } from '../../../../api/generated/core-v1'
-import { containersOf } from '../../../../api/machinery/pod-containers'
+import type { Pod, PodSpec } from '#engine/api/generated/core-v1'
+import { containersOf } from '#engine/api/workloads/pod-containers'
 import {
   type Holding,
   holdingsOf,
   keysIn,
   type Lookup,
   valueAt,
-} from '../../../../explain/references/config-holdings'
-import type { Origin, Source, Use } from '../../../../explain/references/config-uses'
-import { isConfigVolume } from '../../../../explain/references/configuration'
-import type { ConfigurationInspection } from '../../../../lab/inspections/configuration'
-import type { ConfigurationPart, Mark } from '../../../../lab/lessons/mark'
-import { type Bytes, textOf } from '../../../../std/bytes'
-import { groupBy } from '../../../../std/group-by'
-import { characterStart } from '../../../../std/shorten'
+} from '#engine/explain/references/config-holdings'
+import type { Origin, Source, Use } from '#engine/explain/references/config-uses'
+import { isConfigVolume } from '#engine/explain/references/configuration'
+import type { ConfigurationInspection } from '#engine/lab/inspections/configuration'
+import type { ConfigurationPart, Mark } from '#engine/lab/lessons/mark'
+import { type Bytes, textOf } from '#engine/std/bytes'
+import { groupBy } from '#engine/std/group-by'
+import { characterStart } from '#engine/std/shorten'
 import { containerViews } from '../../../kinds/pod/container-view'
 import { workloadKeyOf } from '../../../kinds/workloads/hues'
 import { litBy } from '../parts'

@@ -1,13 +1,9 @@
 import { expect, it } from 'vitest'
-import { CONFIGMAPS, PODS, SECRETS } from '../../../../api/resources'
-import {
-  type Holding,
-  holdingsOf,
-  type Lookup,
-} from '../../../../explain/references/config-holdings'
-import type { ConfigurationInspection } from '../../../../lab/inspections/configuration'
-import { randomStream } from '../../../../sim/random'
-import { seconds } from '../../../../sim/time'
+import { CONFIGMAPS, PODS, SECRETS } from '#engine/api/resources'
+import { type Holding, holdingsOf, type Lookup } from '#engine/explain/references/config-holdings'
+import type { ConfigurationInspection } from '#engine/lab/inspections/configuration'
+import { randomStream } from '#engine/sim/random'
+import { seconds } from '#engine/sim/time'
 import { scenario } from '../../../../testing/scenario/scenario'
 import { typistAt } from '../../../../testing/workstation/typist'
 

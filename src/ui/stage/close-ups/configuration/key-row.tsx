@@ -1,8 +1,8 @@
 // One key: its value in the API, and a line for each way in which pods have it.
 
-import type { Lookup, Outlook } from '../../../../explain/references/config-holdings'
-import { encodeBase64 } from '../../../../std/base64'
-import { type Bytes, bytesOf } from '../../../../std/bytes'
+import type { Lookup, Outlook } from '#engine/explain/references/config-holdings'
+import { encodeBase64 } from '#engine/std/base64'
+import { type Bytes, bytesOf } from '#engine/std/bytes'
 import { shortPodName, workloadNameOf } from '../../../kinds/pod/names'
 import { usePodHue } from '../../../kinds/workloads/hues'
 import { useCountdown } from '../../../marks/timer-hooks'

@@ -1,5 +1,5 @@
 import './controller-close-up.css'
-import { usesCloudRoutes } from '../../../../lab/spec/spec'
+import { usesCloudRoutes } from '#engine/lab/spec/spec'
 import { providerSubject, providerView } from '../../../kinds/cluster/provider'
 import { useProvider } from '../../../marks/provider-hooks'
 import { useCapability } from '../../../session/capabilities'

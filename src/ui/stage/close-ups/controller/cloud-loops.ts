@@ -1,7 +1,7 @@
 // Compares the API's objects with the provider's resources, as the loops of k8s.io/cloud-provider do.
-import type { Node, Service } from '../../../../api/generated/core-v1'
-import { keyOf } from '../../../../api/object'
-import type { LeaseState, ProviderState } from '../../../../lab/state'
+import type { Node, Service } from '#engine/api/generated/core-v1'
+import { keyOf } from '#engine/api/object'
+import type { LeaseState, ProviderState } from '#engine/lab/state'
 import { formatCount } from '../../../base/words'
 import type { Loop } from './loops'
 

@@ -1,12 +1,12 @@
 import './controller-close-up.css'
 import { useMemo } from 'react'
-import type { KubeObject } from '../../../../api/object'
+import type { KubeObject } from '#engine/api/object'
 import type {
   AutoscalerInspection,
   ControllerInspection,
   UserChangesInspection,
-} from '../../../../lab/inspections/inspection'
-import type { CloseUp } from '../../../../lab/lessons/stage-direction'
+} from '#engine/lab/inspections/inspection'
+import type { CloseUp } from '#engine/lab/lessons/stage-direction'
 import { durationText } from '../../../base/time'
 import { relatedSources } from '../../../kinds/cluster/related'
 import { useTargetObjects } from '../../../kinds/cluster/targets'

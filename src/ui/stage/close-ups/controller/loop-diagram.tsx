@@ -1,6 +1,6 @@
 import { Check, CornerDownRight, CornerRightUp, EqualNot } from 'lucide-react'
-import type { Pod } from '../../../../api/generated/core-v1'
-import { actorTitle } from '../../../../explain/stories/actors'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { actorTitle } from '#engine/explain/stories/actors'
 import { Unbroken } from '../../../base/controls/unbroken'
 import { capitalize } from '../../../base/words'
 import type { ComparedState } from '../../../kinds/cluster/reconcilers'

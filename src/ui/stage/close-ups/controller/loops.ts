@@ -1,8 +1,8 @@
 // The model of the controller's close-up: one loop for each controller that works for an object.
-import type { AutoscalerReport } from '../../../../api/autoscaler-report'
-import type { HorizontalPodAutoscaler } from '../../../../api/generated/autoscaling-v2'
-import { controllerOf, type KubeObject } from '../../../../api/object'
-import type { ControllerAction, ControllerInspection } from '../../../../lab/inspections/inspection'
+import type { AutoscalerReport } from '#engine/api/autoscaler-report'
+import type { HorizontalPodAutoscaler } from '#engine/api/generated/autoscaling-v2'
+import { controllerOf, type KubeObject } from '#engine/api/object'
+import type { ControllerAction, ControllerInspection } from '#engine/lab/inspections/inspection'
 import {
   agoText,
   type ComparedState,

@@ -1,7 +1,7 @@
 // Groups etcd's members into the sides of a partition, and counts each side against the majority.
 
-import type { RaftMember } from '../../../../lab/inspections/store-inspection'
-import type { MachineState } from '../../../../lab/state'
+import type { RaftMember } from '#engine/lab/inspections/store-inspection'
+import type { MachineState } from '#engine/lab/state'
 import { formatCount } from '../../../base/words'
 import { slowLinkOf } from '../../../kinds/machine/reach'
 

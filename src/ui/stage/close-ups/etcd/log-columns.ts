@@ -4,7 +4,7 @@ import type {
   RaftInspection,
   RaftMember,
   RaftWrite,
-} from '../../../../lab/inspections/store-inspection'
+} from '#engine/lab/inspections/store-inspection'
 
 const WIDTHS = { entry: 1.6, write: 7, gap: 1.2 }
 /** The part of the width that the user's writes leave for other entries. */

@@ -3,7 +3,7 @@ import type {
   RaftInspection,
   RaftMember,
   RaftWrite,
-} from '../../../../lab/inspections/store-inspection'
+} from '#engine/lab/inspections/store-inspection'
 import { useElementSize } from '../../../base/controls/element-size'
 import { Box, Status } from '../parts'
 import { elapsedText, outcomeTones, useShownSince } from '../user-requests'

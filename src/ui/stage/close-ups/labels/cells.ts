@@ -1,11 +1,7 @@
 // The cells of the labels' close-up: what follows from a match, or which label differs.
-import type { Pod } from '../../../../api/generated/core-v1'
-import {
-  type LabelRequirement,
-  type Labels,
-  matchesLabels,
-} from '../../../../api/machinery/selectors'
-import { controllerOf, type KubeObject } from '../../../../api/object'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { type LabelRequirement, type Labels, matchesLabels } from '#engine/api/machinery/selectors'
+import { controllerOf, type KubeObject } from '#engine/api/object'
 import type { Column } from './columns'
 
 export interface Cell {

@@ -1,12 +1,12 @@
 // The columns of the labels' close-up: the selectors of pods that an object has.
-import type { Deployment } from '../../../../api/generated/apps-v1'
-import type { Service } from '../../../../api/generated/core-v1'
-import type { LabelSelector } from '../../../../api/generated/meta-v1'
-import type { NetworkPolicy, NetworkPolicyPeer } from '../../../../api/generated/networking-v1'
-import { type Requirements, selectorRequirements } from '../../../../api/machinery/selectors'
-import { usesSelector } from '../../../../api/machinery/service-selector'
-import type { KubeObject } from '../../../../api/object'
-import type { LabelsPart } from '../../../../lab/lessons/mark'
+import type { Deployment } from '#engine/api/generated/apps-v1'
+import type { Service } from '#engine/api/generated/core-v1'
+import type { LabelSelector } from '#engine/api/generated/meta-v1'
+import type { NetworkPolicy, NetworkPolicyPeer } from '#engine/api/generated/networking-v1'
+import { type Requirements, selectorRequirements } from '#engine/api/machinery/selectors'
+import { usesSelector } from '#engine/api/networking/service-selector'
+import type { KubeObject } from '#engine/api/object'
+import type { LabelsPart } from '#engine/lab/lessons/mark'
 
 export interface Column {
   /** Undefined for the selector that the user has typed. */

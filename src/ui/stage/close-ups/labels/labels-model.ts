@@ -1,10 +1,10 @@
 // Chooses and orders the rows and columns of the labels' close-up.
-import type { Pod } from '../../../../api/generated/core-v1'
-import { matchesLabels, type Requirements } from '../../../../api/machinery/selectors'
-import { controllerOf, type KubeObject } from '../../../../api/object'
-import { templateOf } from '../../../../explain/references/pod-template'
-import type { LabelsPart, Mark } from '../../../../lab/lessons/mark'
-import { groupBy } from '../../../../std/group-by'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { matchesLabels, type Requirements } from '#engine/api/machinery/selectors'
+import { controllerOf, type KubeObject } from '#engine/api/object'
+import { templateOf } from '#engine/explain/references/pod-template'
+import type { LabelsPart, Mark } from '#engine/lab/lessons/mark'
+import { groupBy } from '#engine/std/group-by'
 import { type Cell, cellOf, hiddenCell, type Labeled, selects, type Tie } from './cells'
 import { type Column, columnsOf } from './columns'
 

@@ -1,6 +1,6 @@
 import { Check, Minus, TriangleAlert } from 'lucide-react'
-import { formatRequirements } from '../../../../api/machinery/selectors'
-import { controllerOf } from '../../../../api/object'
+import { formatRequirements } from '#engine/api/machinery/selectors'
+import { controllerOf } from '#engine/api/object'
 import { shortPodName, workloadNameOf } from '../../../kinds/pod/names'
 import { usePodHue } from '../../../kinds/workloads/hues'
 import { Box, Name } from '../parts'

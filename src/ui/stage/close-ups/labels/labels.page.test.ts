@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { randomStream } from '../../../../sim/random'
+import { randomStream } from '#engine/sim/random'
 import { renderPage } from '../../../../testing/page/page'
 import { startKubectl } from '../../../commands/kubectl'
 import { undoLatest } from '../../../commands/undo-history'

@@ -1,8 +1,8 @@
 // Reads what the labels' close-up needs of one namespace from the page's tables.
 import { useMemo } from 'react'
-import type { Pod } from '../../../../api/generated/core-v1'
-import { controllerOf, type KubeObject, keyOf } from '../../../../api/object'
-import { ENDPOINTSLICES, REPLICASETS } from '../../../../api/resources'
+import type { Pod } from '#engine/api/generated/core-v1'
+import { controllerOf, type KubeObject, keyOf } from '#engine/api/object'
+import { ENDPOINTSLICES, REPLICASETS } from '#engine/api/resources'
 import { viewsOf } from '../../../kinds/cluster/views'
 import { blindSpotOf } from '../../../kinds/cluster/visibility'
 import { useSession } from '../../../session/owners/contexts'

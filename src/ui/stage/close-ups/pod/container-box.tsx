@@ -1,6 +1,6 @@
 import { Container, File, FileX, Folder, RotateCw } from 'lucide-react'
-import { shortImage } from '../../../../lab/explanations/pod-names'
-import type { ProbeInspection } from '../../../../lab/inspections/inspection'
+import { shortImage } from '#engine/lab/explanations/pod-names'
+import type { ProbeInspection } from '#engine/lab/inspections/inspection'
 import { formatCount } from '../../../base/words'
 import { Results } from '../figure'
 import { Box, Status } from '../parts'

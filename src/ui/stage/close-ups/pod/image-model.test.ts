@@ -1,9 +1,9 @@
 // Compares the picture of `image` with the simulation.
 import { expect, it } from 'vitest'
-import type { Container } from '../../../../api/generated/core-v1'
-import { NODES, PODS } from '../../../../api/resources'
-import type { ImageInspection } from '../../../../lab/inspections/image'
-import { randomStream } from '../../../../sim/random'
+import type { Container } from '#engine/api/generated/core-v1'
+import { NODES, PODS } from '#engine/api/resources'
+import type { ImageInspection } from '#engine/lab/inspections/image'
+import { randomStream } from '#engine/sim/random'
 import { scenario } from '../../../../testing/scenario/scenario'
 import { workstationAt } from '../../../../testing/workstation/workstation'
 import { imageModel } from './image-model'

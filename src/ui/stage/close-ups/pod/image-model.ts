@@ -1,8 +1,8 @@
 // What the picture of `image` draws: the version in the registry, on each worker and in each pod.
-import type { Container, Node, Pod } from '../../../../api/generated/core-v1'
-import { isPrivateImage } from '../../../../api/machinery/private-image'
-import type { ImageInspection } from '../../../../lab/inspections/image'
-import { groupBy } from '../../../../std/group-by'
+import type { Container, Node, Pod } from '#engine/api/generated/core-v1'
+import { isPrivateImage } from '#engine/api/images/private-image'
+import type { ImageInspection } from '#engine/lab/inspections/image'
+import { groupBy } from '#engine/std/group-by'
 import type { Tone } from '../../../kinds/kind'
 import { containerViews } from '../../../kinds/pod/container-view'
 

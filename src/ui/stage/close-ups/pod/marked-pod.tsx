@@ -1,5 +1,5 @@
-import type { Pod } from '../../../../api/generated/core-v1'
-import type { Mark } from '../../../../lab/lessons/mark'
+import type { Pod } from '#engine/api/generated/core-v1'
+import type { Mark } from '#engine/lab/lessons/mark'
 import { hidesExplanations, spoilersStore } from '../../../session/teaching/spoilers'
 import { Figure } from '../figure'
 import { Status } from '../parts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Container, Pod, PodSpec } from '../../../../api/generated/core-v1'
-import type { ContainerInspection } from '../../../../lab/inspections/inspection'
+import type { Container, Pod, PodSpec } from '#engine/api/generated/core-v1'
+import type { ContainerInspection } from '#engine/lab/inspections/inspection'
 import { type FigurePart, podFigure } from './pod-figures'
 import { podModel } from './pod-model'
 

@@ -1,8 +1,8 @@
 // What each field of a pod that has a mark does at present.
-import type { LifecycleHandler, Pod, Volume } from '../../../../api/generated/core-v1'
-import { containerShouldRestart } from '../../../../api/machinery/container-restart'
-import { controllerOf } from '../../../../api/object'
-import type { Mark, PodPart } from '../../../../lab/lessons/mark'
+import type { LifecycleHandler, Pod, Volume } from '#engine/api/generated/core-v1'
+import { controllerOf } from '#engine/api/object'
+import { containerShouldRestart } from '#engine/api/workloads/container-restart'
+import type { Mark, PodPart } from '#engine/lab/lessons/mark'
 import { formatCount } from '../../../base/words'
 import type { FieldFigure, Meter, Step } from '../../../kinds/field-figure'
 import { containerUse, usageText } from '../../../kinds/load/usage'

@@ -1,11 +1,11 @@
 // What the close-up of a pod draws: its API object, combined with what runs on its machine.
-import type { Pod, Volume, VolumeMount } from '../../../../api/generated/core-v1'
+import type { Pod, Volume, VolumeMount } from '#engine/api/generated/core-v1'
 import type {
   ContainerInspection,
   PodInspection,
   ProbeInspection,
-} from '../../../../lab/inspections/inspection'
-import type { Mark } from '../../../../lab/lessons/mark'
+} from '#engine/lab/inspections/inspection'
+import type { Mark } from '#engine/lab/lessons/mark'
 import type { Result } from '../../../kinds/field-figure'
 import { type ContainerView, containerViews } from '../../../kinds/pod/container-view'
 

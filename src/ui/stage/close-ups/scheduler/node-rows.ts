@@ -1,8 +1,8 @@
 // The model of the scheduler's close-up: what a pod asks for, and a decision as a few rows of nodes.
-import type { NodeSelectorTerm, Pod } from '../../../../api/generated/core-v1'
-import type { SchedulingDecision } from '../../../../lab/inspections/inspection'
-import { groupBy } from '../../../../std/group-by'
-import { compareNaturally } from '../../../../std/natural-order'
+import type { NodeSelectorTerm, Pod } from '#engine/api/generated/core-v1'
+import type { SchedulingDecision } from '#engine/lab/inspections/inspection'
+import { groupBy } from '#engine/std/group-by'
+import { compareNaturally } from '#engine/std/natural-order'
 import { formatCount } from '../../../base/words'
 import { amountText } from '../../../kinds/machine/allocation'
 import { podRequests } from '../../../kinds/machine/capacity'

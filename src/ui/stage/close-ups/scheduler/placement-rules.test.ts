@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Node, Pod } from '../../../../api/generated/core-v1'
+import type { Node, Pod } from '#engine/api/generated/core-v1'
 import { PLACEMENTS } from './placement-rules'
 
 it('counts a Terminating pod for anti-affinity, but not for topology spread', () => {

@@ -6,11 +6,11 @@ import type {
   PodSpec,
   Toleration,
   TopologySpreadConstraint,
-} from '../../../../api/generated/core-v1'
-import { isPodTerminal } from '../../../../api/machinery/pod-phase'
-import { selectorMatches } from '../../../../api/machinery/selectors'
-import { taintText, tolerates } from '../../../../api/machinery/toleration'
-import type { Mark, SchedulerPart } from '../../../../lab/lessons/mark'
+} from '#engine/api/generated/core-v1'
+import { selectorMatches } from '#engine/api/machinery/selectors'
+import { isPodTerminal } from '#engine/api/workloads/pod-phase'
+import { taintText, tolerates } from '#engine/api/workloads/toleration'
+import type { Mark, SchedulerPart } from '#engine/lab/lessons/mark'
 import { formatCount } from '../../../base/words'
 import { selectorText } from '../../../kinds/objects/relations'
 import { nodeTermText } from './node-rows'

@@ -1,7 +1,7 @@
 // Folds a script's latest reconciles into the few rows that the close-up has room for.
-import { countOf, displayName, shortenPodNames } from '../../../../explain/stories/names'
-import type { Reconcile, ScriptCall, ScriptReport } from '../../../../lab/inspections/scripts'
-import { groupBy } from '../../../../std/group-by'
+import { countOf, displayName, shortenPodNames } from '#engine/explain/stories/names'
+import type { Reconcile, ScriptCall, ScriptReport } from '#engine/lab/inspections/scripts'
+import { groupBy } from '#engine/std/group-by'
 
 const ROWS_MAX = 6
 

@@ -1,6 +1,6 @@
 // Compares the close-up, the stories and the captions of a user's controller with what it did.
 import { expect, it } from 'vitest'
-import { controllerImage } from '../../../../lab/inspections/scripts'
+import { controllerImage } from '#engine/lab/inspections/scripts'
 import { renderPage } from '../../../../testing/page/page'
 import { openCloseUp } from '../../../session/view/direction-state'
 

@@ -1,5 +1,5 @@
-import { splitKey } from '../../../../api/object'
-import type { NodeRules, ServiceInspection } from '../../../../lab/inspections/inspection'
+import { splitKey } from '#engine/api/object'
+import type { NodeRules, ServiceInspection } from '#engine/lab/inspections/inspection'
 import { shortMachineName } from '../../../kinds/machine/names'
 import { ToneIcon } from '../../../marks/tone-icon'
 import { useInspection } from '../../../session/engine/use-inspection'

@@ -5,13 +5,13 @@ import type {
   PodSpec,
   Service,
   ServicePort,
-} from '../../../../api/generated/core-v1'
-import { serviceSelects } from '../../../../api/machinery/service-selector'
-import type { KubeObject } from '../../../../api/object'
-import { predictLabels, templateOf } from '../../../../explain/references/pod-template'
-import { shortImage } from '../../../../lab/explanations/pod-names'
-import type { PodInspection } from '../../../../lab/inspections/inspection'
-import type { Mark } from '../../../../lab/lessons/mark'
+} from '#engine/api/generated/core-v1'
+import { serviceSelects } from '#engine/api/networking/service-selector'
+import type { KubeObject } from '#engine/api/object'
+import { predictLabels, templateOf } from '#engine/explain/references/pod-template'
+import { shortImage } from '#engine/lab/explanations/pod-names'
+import type { PodInspection } from '#engine/lab/inspections/inspection'
+import type { Mark } from '#engine/lab/lessons/mark'
 
 /** Formats a port like the item of a mark: `80`, `53/UDP`. */
 export const portText = (port: number | string, protocol = 'TCP'): string =>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Pod, Service } from '../../../../api/generated/core-v1'
+import type { Pod, Service } from '#engine/api/generated/core-v1'
 import { fitRows, podRows, splitAddress } from './service-model'
 
 const service = (selector?: object) =>

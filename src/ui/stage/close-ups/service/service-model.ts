@@ -1,8 +1,8 @@
 // The rows of the close-up of a Service: each pod's endpoint and requests.
-import type { Pod, Service } from '../../../../api/generated/core-v1'
-import { serviceSelects } from '../../../../api/machinery/service-selector'
-import { keyOf } from '../../../../api/object'
-import type { RequestCount } from '../../../../lab/traffic/requests'
+import type { Pod, Service } from '#engine/api/generated/core-v1'
+import { serviceSelects } from '#engine/api/networking/service-selector'
+import { keyOf } from '#engine/api/object'
+import type { RequestCount } from '#engine/lab/traffic/requests'
 import type { ServiceEndpoint } from '../../../kinds/service/endpoints'
 import { perSecondText } from '../../requests/flows'
 
